@@ -192,7 +192,6 @@ public abstract class BooksContract {
     return OrderingEngine.builder()
         .store(store)
         .clock(clock)
-        .repayments(true)
         .sharedRefunds(activity.sharesRefunds())
         .build();
   }

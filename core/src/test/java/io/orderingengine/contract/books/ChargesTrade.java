@@ -173,7 +173,7 @@ final class ChargesTrade {
     ReturnedItem item = someUnits(book);
     Outcome<Order> outcome = engine().orders().exchange(book.id, item, any(options), key());
     if (outcome.isAccepted()) {
-      for (var exchange : engine().orders().exchanges(book.id)) {
+      for (var exchange : engine().orders().details(book.id).orElseThrow().exchanges()) {
         book.exchange(exchange.returnedItemId(), exchange.replacementItemId());
       }
     }

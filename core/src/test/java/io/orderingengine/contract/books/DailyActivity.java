@@ -55,8 +55,7 @@ public final class DailyActivity {
    * period, and the period to the money that the paid and written-off orders hold.
    */
   public PeriodTotals run(OrderingStore store, int count) {
-    try (OrderingEngine engine =
-        OrderingEngine.builder().store(store).clock(clock).repayments(true).build()) {
+    try (OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
       UserId user =
           engine
               .users()

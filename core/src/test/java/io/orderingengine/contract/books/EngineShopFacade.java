@@ -74,7 +74,8 @@ public class EngineShopFacade implements ShopFacade {
       var option = ProductOptionId.of(line.option());
       checkout =
           checkout
-              .item(option, line.units(), Money.of(line.charge()))
+              .item(option, line.units())
+              .addCharge(option, Money.of(line.charge()))
               .addDiscount(option, Money.of(line.discount()));
     }
     checkout = checkout.addDiscount(Money.of(cart.discount())).addFee(Money.of(cart.fee()));

@@ -15,13 +15,6 @@ import java.util.function.Supplier;
  * An omitted key, external id, coupon or user is null.
  */
 sealed interface Call {
-  /**
-   * Returns whether these calls need an engine that is built with the default refund tracking
-   * setting.
-   */
-  static boolean usesAutoTracking(List<Call> calls) {
-    return calls.stream().anyMatch(c -> c instanceof UseAutoTracking || c instanceof HandleRefunds);
-  }
 
   /** A command on an existing order. */
   sealed interface OnOrder extends Call {
@@ -45,7 +38,7 @@ sealed interface Call {
 
   record AddOption(long product, NewOption option, String key) implements Call {}
 
-  record ChangePrice(long option, long price, String key) implements Call {}
+  record ChangePrice(long option, long price) implements Call {}
 
   record AdjustStock(long option, long units, String key) implements Call {}
 
@@ -59,8 +52,8 @@ sealed interface Call {
    */
   record FindWaiting(long order, long option) implements Call {}
 
-  /** Sets an option's stock to an absolute number of units. */
-  record SetStock(long option, long units, String key) implements Call {}
+  /** Sets an option's stock to {@code units} if it is {@code expected}. */
+  record SetStock(long option, long expected, long units) implements Call {}
 
   record SetOnSale(long option, boolean onSale, String key) implements Call {}
 
@@ -141,7 +134,6 @@ sealed interface Call {
       List<Line> lines,
       Long issuedCoupon,
       long discount,
-      Long expectedTotal,
       String externalId,
       Long payWithinSeconds,
       long fee,
@@ -155,7 +147,6 @@ sealed interface Call {
         List<Line> lines,
         Long issuedCoupon,
         long discount,
-        Long expectedTotal,
         String externalId,
         Long payWithinSeconds,
         long fee,
@@ -167,7 +158,6 @@ sealed interface Call {
           lines,
           issuedCoupon,
           discount,
-          expectedTotal,
           externalId,
           payWithinSeconds,
           fee,
@@ -211,13 +201,8 @@ sealed interface Call {
    */
   record UseCloser(CloseResponse response, long total) implements OnUnpaid {}
 
-  /**
-   * Calls {@code confirmPayment}. {@code amount} is null if the provider does not report an amount.
-   */
-  record ConfirmPayment(long order, String reference, Long amount) implements OnLedger {}
-
-  /** Calls the deprecated {@code reportPayment}. */
-  record ReportPayment(long order, String reference, long amount) implements OnLedger {}
+  /** Records that a payment has received the amount that is due at the time of the call. */
+  record ReceiveAmountDue(long order, String reference) implements OnLedger {}
 
   /** Records a provider's payment event in the ledger. */
   record RecordEvent(long order, PaymentEvent.Type type, String reference, String id, long amount)
@@ -228,10 +213,7 @@ sealed interface Call {
   /** A call that configures, runs or intervenes in the sending of refunds. */
   sealed interface OnSending extends Call {}
 
-  /**
-   * Configures the engine with a refund handler and leaves refund tracking at its default. Applies
-   * to the whole call sequence.
-   */
+  /** Gives the engine a refund handler. */
   record HandleRefunds(boolean listsEvents) implements OnSending {}
 
   /** Runs the maintenance task that sends refunds. */
@@ -379,26 +361,32 @@ sealed interface Call {
 
   record ReturnCoupon(long order) implements OnOrder {}
 
-  /**
-   * Expires overdue orders through maintenance if {@code max} is null, and through the deprecated
-   * {@code expireUnpaid} otherwise.
-   */
-  record Expire(Integer max) implements Call {}
+  /** Runs the maintenance task that expires overdue orders. */
+  record Expire() implements Call {}
 
   /** Configures the engine with {@code sharedRefunds(true)} for the whole sequence. */
   record ShareRefunds() implements Call {}
 
-  /** Configures the engine with {@code repayments(true)} for the whole sequence. */
-  record EnableRefundTracking() implements Call {}
-
-  /** Leaves the engine's refund tracking at its default. Applies to the whole call sequence. */
-  record UseAutoTracking() implements Call {}
-
   /** Queries the pending refunds of all orders. */
   record FindPendingRefunds() implements Call {}
 
-  /** Marks all pending refunds of an order as sent, through the deprecated repayments API. */
-  record MarkRefundsSent(long order) implements Call {}
+  /** Writes rows that stored data can contain, but that no call of the engine writes. */
+  sealed interface OnRows extends OnLedger {}
+
+  /** Stores a refused payment and its pending refund, unless the reference is taken. */
+  record StoreRefusedPayment(long order, String reference, long amount) implements OnRows {}
+
+  /**
+   * Stores an event without a type for the provider payment that has paid an order. Skips an order
+   * that has no such payment, or that has events other than receipts.
+   */
+  record StoreUntypedEvent(long order, String id, long amount) implements OnRows {}
+
+  /**
+   * Marks an order's pending refunds as sent without an id. Skips an order with several accepted
+   * payments, because the model does not assign refunds to individual payments.
+   */
+  record MarkRefundsSent(long order) implements OnRows {}
 
   /** Queries an order's amount due, refunded amount and pending refunds. */
   record FindAmounts(long order) implements Call {}

@@ -15,7 +15,6 @@ import io.orderingengine.contract.model.Call.FindByKey;
 import io.orderingengine.contract.model.Call.FindPendingRefunds;
 import io.orderingengine.contract.model.Call.Issue;
 import io.orderingengine.contract.model.Call.Limit;
-import io.orderingengine.contract.model.Call.MarkRefundsSent;
 import io.orderingengine.contract.model.Call.Pay;
 import io.orderingengine.contract.model.Call.PayFromBalance;
 import io.orderingengine.contract.model.Call.Refund;
@@ -55,7 +54,8 @@ final class CallDependencies {
         || call instanceof Call.AdjustIncoming
         || call instanceof Call.SetStockLevel
         || (numbers.hasIncoming && (call instanceof AdjustStock || call instanceof Refund))
-        || call instanceof MarkRefundsSent
+        || call instanceof Call.OnRows
+        || call instanceof Call.ReceiveAmountDue
         || call instanceof Call.OnSending
         || call instanceof Call.OnUnpaid
         || call instanceof Call.OnCheckout

@@ -9,9 +9,7 @@ import io.orderingengine.contract.model.Call.Cancel;
 import io.orderingengine.contract.model.Call.ChangeEnd;
 import io.orderingengine.contract.model.Call.ChangePrice;
 import io.orderingengine.contract.model.Call.ChangeUser;
-import io.orderingengine.contract.model.Call.ConfirmPayment;
 import io.orderingengine.contract.model.Call.CreateCoupon;
-import io.orderingengine.contract.model.Call.EnableRefundTracking;
 import io.orderingengine.contract.model.Call.Erase;
 import io.orderingengine.contract.model.Call.Expire;
 import io.orderingengine.contract.model.Call.Extend;
@@ -116,10 +114,6 @@ final class CallSequenceGenerator {
 
   private List<Call> sequence() {
     List<Call> calls = new ArrayList<>();
-    int tracking = random.nextInt(6);
-    if (tracking > 0) {
-      calls.add(tracking == 1 ? new Call.UseAutoTracking() : new EnableRefundTracking());
-    }
     boolean isPercent = random.nextInt(3) == 0;
     calls.add(new Register("Ada", null, 500, null));
     calls.add(new Register("Bob", "e1", 30, null));
@@ -141,10 +135,11 @@ final class CallSequenceGenerator {
     if (isAboutMoney) {
       calls.add(placed());
       calls.add(placed());
-      switch (random.nextInt(5)) {
+      switch (random.nextInt(6)) {
         case 0 -> calls.addAll(payments.chargeback());
         case 1 -> calls.add(new AcceptUnpaid(1));
         case 2 -> calls.addAll(corrections.refusedInvoice(this::aboutMoney));
+        case 3 -> calls.addAll(List.of(new Call.ReceiveAmountDue(1, "r1"), payments.untyped(1)));
         default -> {}
       }
     }
@@ -160,16 +155,16 @@ final class CallSequenceGenerator {
     return switch (random.nextInt(29)) {
       case 26, 27, 28 -> corrections.ofOrder(order());
       case 19, 20, 21, 22, 23, 24 -> payments.event(order());
-      case 25 -> payments.report(order());
+      case 25 -> random.nextBoolean() ? payments.receipt(order()) : payments.untyped(order());
       case 16, 18 -> payFromBalance();
       case 17 -> new AcceptUnpaid(order());
       case 0, 1 -> placed();
-      case 2, 3, 4 -> confirmed();
+      case 2, 3, 4 -> paidByCard();
       case 5 -> new Pay(null, order(), key());
       case 6, 7 -> refund();
       case 8, 9, 10 -> refundedMoney();
       case 11 -> new Cancel(null, order(), key());
-      case 12, 13 -> repaid();
+      case 12, 13 -> new MarkRefundsSent(order());
       case 14 -> new FindPendingRefunds();
       default -> new FindAmounts(order());
     };
@@ -181,7 +176,9 @@ final class CallSequenceGenerator {
       case 51, 52, 53 -> corrections.externalId();
       case 54 -> corrections.ofOrder(order());
       case 49, 50 -> payments.event(order());
-      case 48 -> new SetStock(option(3), isEdgeCase(-1, HUGE) ? edgeValue : oneOf(0, 2, 9), key());
+      case 48 ->
+          new SetStock(
+              option(3), oneOf(4, 9, 20), isEdgeCase(-1, HUGE) ? edgeValue : oneOf(0, 2, 9));
       case 46 -> payFromBalance();
       case 47 -> new AcceptUnpaid(order());
       case 0 ->
@@ -191,8 +188,7 @@ final class CallSequenceGenerator {
           new TopUp(user(), isEdgeCase(-1, 0, HUGE - 60) ? edgeValue : oneOf(1, 7, 90), key());
       case 2 -> new AddProduct(externalId(), List.of(option()), key());
       case 3 -> new AddOption(1L + random.nextInt(2), option(), key());
-      case 4 ->
-          new ChangePrice(option(3), isEdgeCase(-1, HUGE) ? edgeValue : oneOf(0, 3, 7), key());
+      case 4 -> new ChangePrice(option(3), isEdgeCase(-1, HUGE) ? edgeValue : oneOf(0, 3, 7));
       case 5 -> new AdjustStock(option(3), isEdgeCase(0, -9) ? edgeValue : oneOf(-1, 1, 4), key());
       case 6 -> new SetOnSale(option(3), random.nextInt(4) > 0, key());
       case 7 -> createCoupon();
@@ -201,10 +197,10 @@ final class CallSequenceGenerator {
       case 15, 16, 17 -> order(false);
       case 18, 19 -> new Pay(caller(), order(), key());
       case 20, 21 -> new Cancel(caller(), order(), key());
-      case 22 -> expire();
+      case 22 -> new Expire();
       case 23 -> new FindByKey(user(), "k" + random.nextInt(3));
       case 24 -> new Withdraw(user(), isEdgeCase(-1, 0, HUGE) ? edgeValue : oneOf(1, 9, 40), key());
-      case 25, 26 -> confirmed();
+      case 25, 26 -> paidByCard();
       case 27, 28 -> refund();
       case 29 -> new Extend(coupon(), isEdgeCase(0, -9, HUGE) ? edgeValue : oneOf(-1, 1, 3), key());
       case 30 -> changedCoupon();
@@ -213,18 +209,13 @@ final class CallSequenceGenerator {
       case 33 -> new Erase(user());
       case 34, 35 -> random.nextBoolean() ? new Ship(order()) : new ReturnCoupon(order());
       case 36, 37 -> refundedMoney();
-      case 38, 39 -> repaid();
+      case 38, 39 -> new MarkRefundsSent(order());
       case 40 -> new FindPendingRefunds();
       case 41 -> new FindAmounts(order());
       case 42, 43 -> limit();
       // A clock never catches up, because the model does not date a command after skewed rows.
       default -> new AdvanceClock(oneOf(-3_000_000, 1, 60, 600, 1_799, 1_800, 4_000));
     };
-  }
-
-  private Call expire() {
-    int max = isEdgeCase(0) ? 0 : 1 + random.nextInt(3);
-    return new Expire(max == 3 ? null : max);
   }
 
   private Call limit() {
@@ -254,13 +245,12 @@ final class CallSequenceGenerator {
         lines,
         coupon,
         discount,
-        coupon == null ? expected : null,
         externalId,
         payWithin,
         occasionalAmount(3, 1, 3, 20),
         occasionalAmount(paysNow ? 20 : 2, 1, 2, 5, 50),
         key(),
-        coupon == null ? null : expected);
+        expected);
   }
 
   /**
@@ -301,7 +291,6 @@ final class CallSequenceGenerator {
         discount,
         null,
         null,
-        null,
         fee,
         occasionalAmount(2, 1, 2, 5, 50),
         key());
@@ -313,16 +302,19 @@ final class CallSequenceGenerator {
   private static List<Call> returned() {
     List<Line> two = List.of(new Line(1, 2));
     return List.of(
-        new Order(true, 1, two, 1L, 0, null, null, null, 0, 0, null),
+        new Order(true, 1, two, 1L, 0, null, null, 0, 0, null),
         new Ship(1),
         new Refund(1, List.of(new Returned(1, 2, true)), null),
         new ReturnCoupon(1));
   }
 
-  private Call confirmed() {
-    Long wrong = random.nextInt(6) == 0 ? (Long) oneOf(0, 3, 7, PaymentEventGenerator.LARGE) : null;
+  private Call paidByCard() {
     long order = order();
-    return new ConfirmPayment(order, payments.reference(order), wrong);
+    return switch (random.nextInt(8)) {
+      case 0 -> payments.receipt(order);
+      case 1 -> payments.refused(order);
+      default -> new Call.ReceiveAmountDue(order, payments.reference(order));
+    };
   }
 
   private Call payFromBalance() {
@@ -333,10 +325,6 @@ final class CallSequenceGenerator {
   private Call refundedMoney() {
     return new RefundMoney(
         order(), isEdgeCase(-1, 0, HUGE) ? edgeValue : oneOf(1, 2, 5, 12), key());
-  }
-
-  private Call repaid() {
-    return new MarkRefundsSent(order());
   }
 
   private Call refund() {

@@ -66,7 +66,6 @@ final class CartRules {
             usedRates(call, cart),
             c.issuedCoupon(),
             c.discount(),
-            c.expectedTotal(),
             c.expectedPayment(),
             c.externalId(),
             c.payWithinSeconds(),
@@ -180,8 +179,7 @@ final class CartRules {
     rejection = rejection != null ? rejection : checkLines(cart);
     rejection = rejection != null ? rejection : checkLimits(cart, user);
     rejection = rejection != null ? rejection : checkSum(call, cart);
-    rejection =
-        rejection != null ? rejection : checkTotal(c.expectedTotal(), total(cart) + c.fee());
+
     rejection = rejection != null ? rejection : checkCoupon(call, cart);
     return rejection != null ? rejection : checkPayment(c, draft(call, cart, coupon(call)));
   }
@@ -314,12 +312,6 @@ final class CartRules {
   /** Returns the price of all units after item discounts, which is the base for order discounts. */
   private long goods(Map<Long, MergedLine> cart) {
     return cart.entrySet().stream().mapToLong(line -> price(line) - ownDiscount(line)).sum();
-  }
-
-  private static String checkTotal(Long expected, long total) {
-    return expected == null || expected == total
-        ? null
-        : ResultFormat.rejection("TOTAL_CHANGED", expected, total);
   }
 
   /** What a coupon's conditions depend on. */

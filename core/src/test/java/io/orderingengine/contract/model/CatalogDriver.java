@@ -69,13 +69,7 @@ final class CatalogDriver {
   }
 
   Outcome<ProductOption> changePrice(Call.ChangePrice c) {
-    ProductOptionId option = option(c.option());
-    Money price = Money.of(c.price());
-    Catalog catalog = engine.catalog();
-    return EngineDriver.keyed(
-        c.key(),
-        () -> catalog.changePrice(option, price),
-        key -> catalog.changePrice(option, price, key));
+    return engine.catalog().changePrice(option(c.option()), Money.of(c.price()));
   }
 
   Outcome<ProductOption> adjustStock(Call.AdjustStock c) {
@@ -117,12 +111,7 @@ final class CatalogDriver {
   }
 
   Outcome<ProductOption> setStock(Call.SetStock c) {
-    ProductOptionId option = option(c.option());
-    Catalog catalog = engine.catalog();
-    return EngineDriver.keyed(
-        c.key(),
-        () -> catalog.setStock(option, c.units()),
-        key -> catalog.setStock(option, c.units(), key));
+    return engine.catalog().compareAndSetStock(option(c.option()), c.expected(), c.units());
   }
 
   Outcome<ProductOption> setForSale(Call.SetOnSale c) {

@@ -150,7 +150,7 @@ final class CatalogRules {
   String changePrice(ChangePrice c) {
     return c.price() < 0
         ? ResultFormat.INVALID_ARGUMENT
-        : onOption("price", c.option(), c.price(), c.key(), option -> priced(option, c.price()));
+        : onOption("price", c.option(), c.price(), null, option -> priced(option, c.price()));
   }
 
   private String priced(Option option, long price) {
@@ -227,12 +227,14 @@ final class CatalogRules {
   String setStock(SetStock c) {
     return c.units() < 0 || c.units() > NewProductOption.MAX_STOCK
         ? ResultFormat.INVALID_ARGUMENT
-        : onOption(
-            "count",
-            c.option(),
-            c.units(),
-            c.key(),
-            option -> c.units() == option.stock ? null : adjust(option, c.units() - option.stock));
+        : onOption("count", c.option(), c.units(), null, option -> setStock(option, c));
+  }
+
+  private String setStock(Option option, SetStock c) {
+    if (option.stock != c.expected()) {
+      return ResultFormat.rejection("STOCK_CHANGED", option.id, c.expected(), option.stock);
+    }
+    return c.units() == option.stock ? null : adjust(option, c.units() - option.stock);
   }
 
   private void touch(Option option, String event, long amount) {

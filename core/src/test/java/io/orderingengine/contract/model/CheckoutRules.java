@@ -93,7 +93,7 @@ record CheckoutRules(
 
   private String pay(Order order, Call.PayWithCoupon c) {
     if (!order.isOpen(model)) {
-      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
+      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status);
     }
     boolean isNew = c.isClaim() && model.couponRules.held(c.coupon(), order.user) == null;
     String rejection = isNew ? model.couponRules.checkAvailable(c.coupon()) : null;

@@ -53,7 +53,7 @@ final class CheckoutSequenceGenerator {
 
   /** Replaces the first order up to the limit or just below it, and returns the last order. */
   private long replaceOften() {
-    var order = new Call.Order(false, 1, List.of(line(1)), null, 0, null, null, null, 3, 0, null);
+    var order = new Call.Order(false, 1, List.of(line(1)), null, 0, null, null, 3, 0, null);
     long last = 1;
     for (long left = ReplacementRules.MAX_REPLACEMENTS - oneOf(0, 1); left > 0; left--) {
       calls.add(new Call.Cart(order, null, Map.of()).with(Call.Replacing.own(last, false)));
@@ -71,8 +71,7 @@ final class CheckoutSequenceGenerator {
     if (random.nextBoolean()) {
       calls.add(oneOf(List.of(new Call.StopIssuing(3), new Call.Erase(2), interruption(2))));
     }
-    var order =
-        new Call.Order(oneIn(3), 1, List.of(line(2)), null, 0, null, null, null, 3, 0, key());
+    var order = new Call.Order(oneIn(3), 1, List.of(line(2)), null, 0, null, null, 3, 0, key());
     for (long named : List.of(2L, oneOf(1, 2, 3, 3))) {
       var cart = new Call.Cart(order, 3L, Map.of()).with(Call.Replacing.orderOf(2L, named));
       calls.add(new Call.Quote(cart));
@@ -83,7 +82,6 @@ final class CheckoutSequenceGenerator {
 
   /** Sets up the shop. Each user gets an order, and the issued coupon with the user's number. */
   private void openShop() {
-    calls.add(random.nextBoolean() ? new Call.UseAutoTracking() : new Call.EnableRefundTracking());
     calls.add(new Call.Register("Ada", null, 500, null));
     calls.add(new Call.Register("Bob", null, oneOf(2, 9), null));
     Long limit = oneIn(4) ? 4L : null;
@@ -100,17 +98,7 @@ final class CheckoutSequenceGenerator {
       var lines = List.of(line(1), line(oneOf(1, 2)));
       var order =
           new Call.Order(
-              false,
-              user,
-              lines,
-              null,
-              oneOf(0, 2),
-              null,
-              null,
-              null,
-              oneOf(0, 0, 3),
-              oneOf(0, 2),
-              null);
+              false, user, lines, null, oneOf(0, 2), null, null, oneOf(0, 0, 3), oneOf(0, 2), null);
       calls.add(new Call.Cart(order, null, metadata()).taxed(rates(order)));
     }
   }
@@ -146,10 +134,10 @@ final class CheckoutSequenceGenerator {
   private Call interruption(long order) {
     return switch (random.nextInt(13)) {
       case 0, 1 -> new Call.AdvanceClock(oneOf(600, 600, 1_800));
-      case 2 -> new Call.Expire(null);
+      case 2 -> new Call.Expire();
       case 3 -> new Call.Cancel(null, order, null);
       case 4, 5 -> payment(order);
-      case 6 -> new Call.ChangePrice(2, oneOf(1, 20, Long.MAX_VALUE), null);
+      case 6 -> new Call.ChangePrice(2, oneOf(1, 20, Long.MAX_VALUE));
       case 7 -> new Call.SetOnSale(2, random.nextBoolean(), null);
       case 8 -> new Call.PayFromBalance(null, order, oneOf(0, 4, 9));
       case 9 -> new Call.Pay(null, order, key());
@@ -213,7 +201,6 @@ final class CheckoutSequenceGenerator {
             lines(),
             issued,
             oneOf(0, 0, 2, 9),
-            null,
             oneIn(8) ? "e" : null,
             null,
             oneOf(0, 0, 3),

@@ -15,6 +15,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Refund;
+import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
@@ -40,6 +41,7 @@ final class EngineDriver {
   private final PaymentDriver payments;
   private final RefundSendingDriver sending;
   private final UnpaidOrderDriver unpaid;
+  private final StoredRowsDriver stored;
 
   /**
    * Creates a driver that has its own numbering of entities.
@@ -47,8 +49,9 @@ final class EngineDriver {
    * @param verifiesResults whether to compare each returned value with a fresh lookup; must be
    *     false if another call can run between a call and its lookup
    */
-  EngineDriver(OrderingEngine engine, ContractClock clock, boolean verifiesResults) {
-    this(engine, clock, verifiesResults, new EntityNumbers());
+  EngineDriver(
+      OrderingEngine engine, OrderingStore store, ContractClock clock, boolean verifiesResults) {
+    this(engine, store, clock, verifiesResults, new EntityNumbers());
   }
 
   /**
@@ -56,7 +59,11 @@ final class EngineDriver {
    * same store.
    */
   EngineDriver(
-      OrderingEngine engine, ContractClock clock, boolean verifiesResults, EntityNumbers numbers) {
+      OrderingEngine engine,
+      OrderingStore store,
+      ContractClock clock,
+      boolean verifiesResults,
+      EntityNumbers numbers) {
     this.numbers = numbers;
     rejections = new RejectionFormatter(numbers);
     this.engine = engine;
@@ -67,6 +74,7 @@ final class EngineDriver {
     payments = new PaymentDriver(engine, numbers);
     sending = new RefundSendingDriver(engine, numbers);
     unpaid = new UnpaidOrderDriver(engine, clock, numbers);
+    stored = new StoredRowsDriver(engine, store, clock, numbers);
   }
 
   EntityNumbers numbers() {
@@ -156,8 +164,8 @@ final class EngineDriver {
       return format(orders.pay(c), this::order);
     } else if (call instanceof Call.AcceptUnpaid c) {
       return format(orders.acceptUnpaid(c), this::order);
-    } else if (call instanceof Call.ConfirmPayment c) {
-      return format(orders.confirm(c), this::order);
+    } else if (call instanceof Call.ReceiveAmountDue c) {
+      return format(payments.receive(c), this::order);
     } else if (call instanceof Call.Refund c) {
       return format(orders.refund(c), this::refund);
     } else if (call instanceof Call.GrantRefund c) {
@@ -178,26 +186,22 @@ final class EngineDriver {
       return format(orders.ship(c), this::order);
     } else if (call instanceof Call.ReturnCoupon c) {
       return format(orders.returnCoupon(c), this::order);
-    } else if (call instanceof Call.EnableRefundTracking
-        || call instanceof Call.UseAutoTracking
-        || call instanceof Call.ShareRefunds) {
+    } else if (call instanceof Call.ShareRefunds) {
       return () -> ResultFormat.NOTHING;
     } else if (call instanceof Call.OnSending c) {
       return format(sending.execute(c));
     } else if (call instanceof Call.RecordEvent c) {
-      return ifTracked(() -> format(payments.record(c), this::order));
+      return format(payments.record(c), this::order);
     } else if (call instanceof Call.CorrectPayment c) {
-      return ifTracked(() -> format(payments.correct(c), this::order));
-    } else if (call instanceof Call.ReportPayment c) {
-      return ifTracked(() -> format(payments.report(c), this::order));
+      return format(payments.correct(c), this::order);
     } else if (call instanceof Call.FindPendingRefunds) {
-      return ifTracked(() -> format(payments.due()));
-    } else if (call instanceof Call.MarkRefundsSent c) {
-      return ifTracked(() -> format(payments.markRefundsSent(c, rejections)));
+      return format(payments.due());
+    } else if (call instanceof Call.OnRows c) {
+      return format(stored.execute(c));
     } else if (call instanceof Call.FindAmounts c) {
       return format(payments.money(c));
-    } else if (call instanceof Call.Expire c) {
-      return format(unpaid.expire(c));
+    } else if (call instanceof Call.Expire) {
+      return format(unpaid.expire());
     } else if (call instanceof Call.ChangeCoupon c) {
       return format(unpaid.change(c), this::order);
     } else if (call instanceof Call.ChangeDeadline c) {
@@ -222,18 +226,6 @@ final class EngineDriver {
 
   private static Supplier<String> format(String answer) {
     return () -> answer;
-  }
-
-  /**
-   * Executes a call, and returns {@link ResultFormat#NOT_TRACKED} if it throws because refunds are
-   * not tracked.
-   */
-  private static Supplier<String> ifTracked(Supplier<Supplier<String>> call) {
-    try {
-      return call.get();
-    } catch (IllegalStateException untracked) {
-      return format(ResultFormat.NOT_TRACKED);
-    }
   }
 
   // The methods below format results. They also check that each returned entity equals the result
@@ -315,7 +307,6 @@ final class EngineDriver {
         refund.reference(),
         refund.toBalance(),
         refund.deducted(),
-        refund.toReturn(),
         refund.alreadyReturned());
   }
 

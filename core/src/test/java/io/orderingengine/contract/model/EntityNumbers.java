@@ -28,9 +28,6 @@ final class EntityNumbers {
   private final Map<Kind, Map<Long, Long>> numbers = new EnumMap<>(Kind.class);
   private final Set<Long> limited = new HashSet<>();
 
-  /** The version numbers that an order had in the store but not in the model, keyed by order id. */
-  private final Map<Long, Set<Long>> skipped = new HashMap<>();
-
   private boolean ignoresVersions;
 
   EntityNumbers() {
@@ -57,25 +54,14 @@ final class EntityNumbers {
     return limited.contains(option);
   }
 
-  /**
-   * Records an order version that exists only because the engine split a refund into several rows.
-   */
-  void skipVersion(long orderId, long version) {
-    skipped.computeIfAbsent(orderId, any -> new HashSet<>()).add(version);
-  }
-
   /** Makes {@link #version} always return zero; see {@link ModelState#version}. */
   void ignoreVersions() {
     ignoresVersions = true;
   }
 
   /** Converts an order's version in the store to its version in the model. */
-  long version(long orderId, long version) {
-    if (ignoresVersions) {
-      return 0;
-    }
-    return version
-        - skipped.getOrDefault(orderId, Set.of()).stream().filter(each -> each <= version).count();
+  long version(long version) {
+    return ignoresVersions ? 0 : version;
   }
 
   /**

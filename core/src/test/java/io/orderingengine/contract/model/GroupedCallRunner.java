@@ -12,19 +12,14 @@ import java.util.function.Supplier;
 /**
  * Executes consecutive calls in one group commit, as long as no call depends on another's result.
  *
- * @param autoTracking whether recording a payment event may turn on refund tracking
  * @param withLedger the orders that may have provider payments or exchanges
  * @param withRefund the orders that may have refunds or exchanged units
  */
 record GroupedCallRunner(
-    EngineDriver driver,
-    GroupCommitHarness groups,
-    boolean autoTracking,
-    Set<Long> withLedger,
-    Set<Long> withRefund)
+    EngineDriver driver, GroupCommitHarness groups, Set<Long> withLedger, Set<Long> withRefund)
     implements CallRunner {
-  GroupedCallRunner(EngineDriver driver, GroupCommitHarness groups, List<Call> calls) {
-    this(driver, groups, Call.usesAutoTracking(calls), new HashSet<>(), new HashSet<>());
+  GroupedCallRunner(EngineDriver driver, GroupCommitHarness groups) {
+    this(driver, groups, new HashSet<>(), new HashSet<>());
   }
 
   @Override
@@ -48,7 +43,6 @@ record GroupedCallRunner(
   /** The clock stands still, so an order's second refund needs a later read for its sequence. */
   private boolean mustRunAlone(Call call) {
     return CallDependencies.mustRunAlone(call, driver.numbers())
-        || (autoTracking && call instanceof Call.RecordEvent)
         || withRefund.contains(refundedOrder(call));
   }
 

@@ -87,12 +87,14 @@ final class ModelComparison {
   Optional<String> difference(List<Call> sequence) {
     List<Call> calls = supported(sequence);
     var clock = new ContractClock(START);
-    try (StoreFixture fixture = stores.get();
-        OrderingEngine engine =
-            settings(OrderingEngine.builder().store(fixture.open()), clock, calls).build()) {
-      var driver = new EngineDriver(engine, clock, true);
-      return difference(
-          calls, new SequentialCallRunner(driver), () -> rows(fixture, engine, driver));
+    try (StoreFixture fixture = stores.get()) {
+      OrderingStore store = fixture.open();
+      try (OrderingEngine engine =
+          settings(OrderingEngine.builder().store(store), clock, calls).build()) {
+        var driver = new EngineDriver(engine, store, clock, true);
+        return difference(
+            calls, new SequentialCallRunner(driver), () -> rows(fixture, engine, driver));
+      }
     }
   }
 
@@ -107,7 +109,7 @@ final class ModelComparison {
       OrderingStore store = fixture.open();
       try (OrderingEngine engine =
           settings(OrderingEngine.builder().store(store), clock, calls).build()) {
-        var driver = new EngineDriver(engine, clock, false);
+        var driver = new EngineDriver(engine, store, clock, false);
         for (Call call : calls) {
           Objects.requireNonNull(driver.execute(call).get());
           ClosedMarkInvariant.assertHolds(engine, store);
@@ -130,19 +132,21 @@ final class ModelComparison {
   Optional<String> differenceInGroups(List<Call> sequence, UnaryOperator<Rows> rowsDecorator) {
     List<Call> calls = supported(sequence);
     var clock = new ContractClock(START);
-    try (StoreFixture fixture = stores.get();
-        GroupCommitHarness groups = grouped(fixture, clock, calls)) {
-      groups.interceptRows(rowsDecorator);
-      var driver = new EngineDriver(groups.engine(), clock, false);
-      var runner = new GroupedCallRunner(driver, groups, calls);
-      return difference(calls, runner, () -> rows(fixture, groups.engine(), driver));
+    try (StoreFixture fixture = stores.get()) {
+      OrderingStore store = fixture.open();
+      try (GroupCommitHarness groups = grouped(store, clock, calls)) {
+        groups.interceptRows(rowsDecorator);
+        var driver = new EngineDriver(groups.engine(), store, clock, false);
+        var runner = new GroupedCallRunner(driver, groups);
+        return difference(calls, runner, () -> rows(fixture, groups.engine(), driver));
+      }
     }
   }
 
   private static GroupCommitHarness grouped(
-      StoreFixture fixture, ContractClock clock, List<Call> calls) {
+      OrderingStore store, ContractClock clock, List<Call> calls) {
     return GroupCommitHarness.over(
-        fixture.open(), builder -> settings(builder, clock, calls).grouping(Grouping.of(1, 1_000)));
+        store, builder -> settings(builder, clock, calls).grouping(Grouping.of(1, 1_000)));
   }
 
   /** Closes the engine and returns the store's rows as text lines. */
@@ -178,17 +182,13 @@ final class ModelComparison {
 
   private static OrderingEngineBuilder settings(
       OrderingEngineBuilder builder, ContractClock clock, List<Call> calls) {
-    OrderingEngineBuilder common =
-        builder
-            .clock(clock)
-            .unpaidOrdersExpireAfter(UNPAID_FOR)
-            .openPaymentGracePeriod(ScriptedCloser.GRACE_PERIOD)
-            .events(true)
-            .bestSellers(true)
-            .sharedRefunds(calls.contains(new Call.ShareRefunds()));
-    return Call.usesAutoTracking(calls)
-        ? common
-        : common.repayments(calls.contains(new Call.EnableRefundTracking()));
+    return builder
+        .clock(clock)
+        .unpaidOrdersExpireAfter(UNPAID_FOR)
+        .openPaymentGracePeriod(ScriptedCloser.GRACE_PERIOD)
+        .events(true)
+        .bestSellers(true)
+        .sharedRefunds(calls.contains(new Call.ShareRefunds()));
   }
 
   private static Optional<String> rowDifference(List<String> expected, List<String> stored) {

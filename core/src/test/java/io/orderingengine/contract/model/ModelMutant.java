@@ -34,6 +34,9 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
               "counts more as reinstated than was reversed", "owed", UncappedReinstatement::new),
           new ModelMutant(
               "counts a sent refund again when it is reported", "owed", CountsSentRefundTwice::new),
+          new ModelMutant(
+              "counts a refused payment towards its order", "owed", CountsRefusedPayment::new),
+          new ModelMutant("takes an untyped event for a refund", "money", UntypedIsRefund::new),
           new ModelMutant("keeps the points that covered a chargeback", "refund", KeepsPoints::new),
           new ModelMutant("treats a dashboard refund as a debt", "money", DashboardDebt::new),
           new ModelMutant("counts events before their payment", "MONEY_CHANGED", EarlyEffect::new),
@@ -169,6 +172,28 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
   }
 
+  private static final class CountsRefusedPayment extends ReferenceModel {
+    CountsRefusedPayment(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long shareOfRefused(long held) {
+      return held;
+    }
+  }
+
+  private static final class UntypedIsRefund extends ReferenceModel {
+    UntypedIsRefund(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    long possiblyReversed(ModelPayment payment) {
+      return 0;
+    }
+  }
+
   private static final class KeepsPoints extends ReferenceModel {
     KeepsPoints(Instant start, Duration unpaidFor) {
       super(start, unpaidFor);
@@ -230,8 +255,10 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long alreadyReceived(ModelPayment payment) {
-      return 0;
+    long receivedAfter(ModelPayment payment, long total) {
+      return payment.order.is("PLACED") || total != payment.received || total > Integer.MAX_VALUE
+          ? super.receivedAfter(payment, total)
+          : 2 * total;
     }
   }
 

@@ -11,9 +11,7 @@ final class ModelPayment {
   final Order order;
   final String reference;
 
-  /**
-   * Whether {@code confirmPayment} rejected the payment, in which case it must be refunded in full.
-   */
+  /** Whether the payment is stored as refused, in which case it must be refunded in full. */
   final boolean isRefused;
 
   final Instant created;
@@ -36,6 +34,9 @@ final class ModelPayment {
 
   /** The amount of each event, except for {@code RECEIVED} events. */
   final Map<Identity, Long> events = new HashMap<>();
+
+  /** The id of an event that counts as a refund while its type is unknown, or null. */
+  String untypedId;
 
   record Identity(PaymentEvent.Type type, String id) {}
 
@@ -83,11 +84,26 @@ final class ModelPayment {
         .sum();
   }
 
-  /** Returns the number of reversals. */
+  /** Returns the amount of the event whose type is unknown, or zero. */
+  long untyped() {
+    return untypedId == null ? 0 : events.get(new Identity(PaymentEvent.Type.REFUNDED, untypedId));
+  }
+
+  /** Gives the untyped event the type that an event with its id implies. */
+  void classify(PaymentEvent.Type implying) {
+    if (!isRefund(implying)) {
+      Long amount = events.remove(new Identity(PaymentEvent.Type.REFUNDED, untypedId));
+      events.put(new Identity(PaymentEvent.Type.REVERSED, untypedId), amount);
+    }
+    untypedId = null;
+  }
+
+  /** Returns the number of events that are or may be reversals. */
   long reversals() {
     return events.keySet().stream()
-        .filter(event -> event.type() == PaymentEvent.Type.REVERSED)
-        .count();
+            .filter(event -> event.type() == PaymentEvent.Type.REVERSED)
+            .count()
+        + (untypedId == null ? 0 : 1);
   }
 
   String line() {

@@ -270,8 +270,6 @@ final class ModelState {
     /** The parts of {@link #credited}, each of which has its own balance entry. */
     final List<Long> credits = new ArrayList<>();
 
-    boolean isCancelledAsCredit;
-
     /** The amount that was due at the latest write-off. */
     long writeOffLimit;
 

@@ -124,22 +124,19 @@ final class OpenPaymentRules {
     return !order.is("CANCELLED") && payments.due(order) > 0;
   }
 
-  /** Expires overdue orders. {@code max} is null for the maintenance task. */
-  String expire(Integer max) {
-    if (max != null && max < 1) {
-      return ResultFormat.INVALID_ARGUMENT;
-    }
+  /** Expires overdue orders. */
+  String expire() {
     List<String> requests = closer == null ? List.of() : askProvider();
     syncWithOrders();
-    int limit = max == null ? Integer.MAX_VALUE : max;
-    int expired = orders.expire(limit, order -> open(order).isEmpty());
+
+    int expired = orders.expire(order -> open(order).isEmpty());
     for (Order order : model.rows.orders.values()) {
-      if (expired < limit && order.awaitsPayment() && model.isOver(order.expires)) {
+      if (order.awaitsPayment() && model.isOver(order.expires)) {
         if (closer == null) {
           open(order).stream().filter(each -> each.retryAt != null).forEach(this::extendIfLate);
         }
         open(order).forEach(this::markUnanswered);
-        expired += orders.expire(1, each -> each == order && mayExpire(order));
+        expired += orders.expire(each -> each == order && mayExpire(order));
       }
     }
     if (closer != null && ScriptedCloser.canFail(closer)) {

@@ -83,7 +83,6 @@ final class OrderDriver {
         : EngineDriver.keyed(c.key(), () -> orders.place(cart), key -> orders.place(cart, key));
   }
 
-  @SuppressWarnings("deprecation") // the model also tests the deprecated expectTotal()
   private Checkout cart(Call.Order c) {
     Checkout cart = Checkout.by(user(c.user()));
     for (Call.Line line : c.lines()) {
@@ -94,7 +93,6 @@ final class OrderDriver {
             ? cart
             : cart.coupon(IssuedCouponId.of(numbers.id(Kind.ISSUED, c.issuedCoupon())));
     cart = c.discount() == 0 ? cart : cart.addDiscount(Money.of(c.discount()));
-    cart = c.expectedTotal() == null ? cart : cart.expectTotal(Money.of(c.expectedTotal()));
     Long seconds = c.payWithinSeconds();
     cart = seconds == null ? cart : cart.payWithin(Duration.ofSeconds(seconds));
     cart = cart.addFee(Money.of(c.fee()));
@@ -112,13 +110,6 @@ final class OrderDriver {
     return added
         .addCharge(option, Money.of(line.charge()))
         .addDiscount(option, Money.of(line.discount()));
-  }
-
-  Outcome<Order> confirm(Call.ConfirmPayment c) {
-    OrderId order = id(c.order());
-    return c.amount() == null
-        ? orders.confirmPayment(order, c.reference())
-        : orders.confirmPayment(order, c.reference(), Money.of(c.amount()));
   }
 
   Outcome<Order> pay(Call.Pay c) {

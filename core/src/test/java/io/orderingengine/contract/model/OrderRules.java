@@ -28,7 +28,7 @@ final class OrderRules {
     }
     return order.isOpen(model)
         ? take(order, payments.entitled(order), 0)
-        : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
+        : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status);
   }
 
   /** Sets how much of an order's price is paid from the balance. Replaces any earlier amount. */
@@ -44,7 +44,7 @@ final class OrderRules {
       return ResultFormat.line("order", order.id);
     }
     if (!order.isOpen(model)) {
-      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
+      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status);
     }
     if (model.isAccepted(order) && part < before) {
       return ResultFormat.rejection("ALREADY_ACCEPTED", order.id, before);
@@ -90,7 +90,7 @@ final class OrderRules {
 
   String acceptUnpaid(Order order) {
     if (order.status.equals("CANCELLED")) {
-      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0);
+      return ResultFormat.rejection("NOT_PAYABLE", order.id, order.status);
     }
     if (order.status.equals("PLACED") && order.accepted == null) {
       order.accepted = model.now;
@@ -184,16 +184,16 @@ final class OrderRules {
       model.releaseCoupon(order.issued);
     }
     order.status = "CANCELLED";
-    order.isCancelledAsCredit = payments.credit(order, owed) > 0;
-    payments.sendUntracked(order);
+    payments.credit(order, owed);
+
     order.change(model, payment);
   }
 
   /**
-   * Expires up to {@code max} overdue orders, earliest deadline first. Skips an order if its refund
-   * would overflow the user's balance.
+   * Expires overdue orders, earliest deadline first. Skips an order if its refund would overflow
+   * the user's balance.
    */
-  int expire(int max, Predicate<Order> mayExpire) {
+  int expire(Predicate<Order> mayExpire) {
     List<Order> over =
         model.rows.orders.values().stream()
             .filter(order -> order.status.equals("PLACED") && !order.isOpen(model))
@@ -202,8 +202,7 @@ final class OrderRules {
             .toList();
     int expired = 0;
     for (Order order : over) {
-      if (expired < max
-          && !RefundRules.overflowsBalance(order, refunds.unrefundedBalancePart(order))) {
+      if (!RefundRules.overflowsBalance(order, refunds.unrefundedBalancePart(order))) {
         undo(order, "CANCELLED");
         order.isExpired = true;
         model.write("ORDER_EXPIRED", order);

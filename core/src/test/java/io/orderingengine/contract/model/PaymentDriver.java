@@ -5,18 +5,14 @@ import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.RepaymentStatus;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Executes the calls for provider payments and their refunds on the real engine. */
 final class PaymentDriver {
@@ -39,8 +35,9 @@ final class PaymentDriver {
     return engine.payments().correctPayment(id(c.order()), c.reference(), Money.of(c.total()));
   }
 
-  Outcome<Order> report(Call.ReportPayment c) {
-    return engine.orders().reportPayment(id(c.order()), c.reference(), Money.of(c.amount()));
+  Outcome<Order> receive(Call.ReceiveAmountDue c) {
+    Money due = engine.orders().find(id(c.order())).map(Order::toPay).orElse(Money.ZERO);
+    return engine.payments().record(id(c.order()), PaymentEvent.received(c.reference(), due));
   }
 
   String due() {
@@ -53,38 +50,6 @@ final class PaymentDriver {
     return ResultFormat.line("due", StoreRowFormatter.owed(owed));
   }
 
-  /**
-   * Marks all pending refunds of an order as sent. Skips an order with several accepted payments,
-   * because the model does not assign refunds to individual payments.
-   */
-  String markRefundsSent(Call.MarkRefundsSent c, RejectionFormatter rejections) {
-    OrderId order = id(c.order());
-    List<Repayment> due =
-        engine.repayments().of(order).stream()
-            .filter(owed -> owed.status() == RepaymentStatus.DUE)
-            .toList();
-    if (due.isEmpty() || payments(order) > 1) {
-      return engine.repayments().done(Long.MAX_VALUE).fold(Repayment::toString, rejections::text);
-    }
-    for (Repayment owed : due) {
-      Repayment done = engine.repayments().done(owed.id()).orElseThrow();
-      if (done.status() != RepaymentStatus.DONE) {
-        return done.toString();
-      }
-      if (owed.id() != due.get(0).id()) {
-        numbers.skipVersion(order.value(), engine.orders().find(order).orElseThrow().version());
-      }
-    }
-    return ResultFormat.line("repayment", c.order(), sum(due.stream().map(Repayment::amount)));
-  }
-
-  private long payments(OrderId order) {
-    return PaymentEventGenerator.REFERENCES.stream()
-        .flatMap(reference -> engine.orders().findByPaymentReference(reference).stream())
-        .filter(found -> found.id().equals(order))
-        .count();
-  }
-
   String money(Call.FindAmounts c) {
     return engine
         .orders()
@@ -94,23 +59,15 @@ final class PaymentDriver {
                 ResultFormat.line(
                     "money",
                     o.toPay(),
-                    o.toReturn(),
                     o.refundedAmount(),
                     owed(o.id()),
                     o.state() == OrderState.REFUNDED))
         .orElseGet(() -> ResultFormat.rejection("ORDER_NOT_FOUND", c.order()));
   }
 
-  /** Returns the sum of the pending refunds, or null if the shop does not track them. */
   private BigInteger owed(OrderId order) {
-    return engine.payments().tracksRefunds()
-        ? sum(engine.payments().pendingRefunds(order).stream().map(PendingRefund::amount))
-        : null;
-  }
-
-  private static BigInteger sum(Stream<Money> amounts) {
-    return amounts
-        .map(amount -> BigInteger.valueOf(amount.amount()))
+    return engine.payments().pendingRefunds(order).stream()
+        .map(refund -> BigInteger.valueOf(refund.amount().amount()))
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 

@@ -12,7 +12,7 @@ final class PaymentEventGenerator {
   static final List<String> REFERENCES = List.of("r0", "r1", "r2", "r3");
 
   /** An amount that fits in a {@code long}, but overflows when doubled. */
-  static final long LARGE = Long.MAX_VALUE / 4 * 3;
+  private static final long LARGE = Long.MAX_VALUE / 4 * 3;
 
   private static final long[] TOTALS = {0, 2, 2, 5, 5, 9, 9, 14, 14, 20, 30, 60, LARGE};
   private static final long[] AMOUNTS = {1, 3, 3, 3, 8, 8, 25};
@@ -33,20 +33,30 @@ final class PaymentEventGenerator {
   Call event(long order) {
     PaymentEvent.Type type =
         random.nextInt(5) == 0 ? PaymentEvent.Type.RECEIVED : TYPES[random.nextInt(TYPES.length)];
-    String reference = reference(order);
     return type == PaymentEvent.Type.RECEIVED
-        ? new Call.RecordEvent(order, type, reference, reference, amount(TOTALS))
-        : new Call.RecordEvent(order, type, reference, "m" + random.nextInt(2), amount(AMOUNTS));
+        ? receipt(order)
+        : new Call.RecordEvent(
+            order, type, reference(order), "m" + random.nextInt(2), amount(AMOUNTS));
   }
 
-  Call report(long order) {
-    return new Call.ReportPayment(order, reference(order), amount(TOTALS));
+  Call receipt(long order) {
+    String reference = reference(order);
+    return new Call.RecordEvent(
+        order, PaymentEvent.Type.RECEIVED, reference, reference, amount(TOTALS));
+  }
+
+  Call refused(long order) {
+    return new Call.StoreRefusedPayment(order, reference(order), Math.max(1, amount(TOTALS)));
+  }
+
+  Call untyped(long order) {
+    return new Call.StoreUntypedEvent(order, "m0", Math.max(1, amount(AMOUNTS)));
   }
 
   /** Returns calls that pay order 1 and then charge back that payment. */
   List<Call> chargeback() {
     return List.of(
-        new Call.ConfirmPayment(1, "r1", null),
+        new Call.ReceiveAmountDue(1, "r1"),
         new Call.RecordEvent(1, PaymentEvent.Type.REVERSED, "r1", "m0", amount(AMOUNTS)));
   }
 

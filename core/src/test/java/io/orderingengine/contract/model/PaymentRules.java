@@ -23,7 +23,7 @@ final class PaymentRules {
     this.model = model;
   }
 
-  /** Returns the order's payments, except those that {@code confirmPayment} rejected. */
+  /** Returns the order's payments, except the refused ones. */
   static List<ModelPayment> accepted(Order order) {
     return order.payments.stream().filter(payment -> !payment.isRefused).toList();
   }
@@ -39,7 +39,10 @@ final class PaymentRules {
 
   private long netReversals(Order order) {
     long reversed =
-        order.payments.stream().filter(model::hasEffect).mapToLong(model::reversed).sum();
+        order.payments.stream()
+            .filter(model::hasEffect)
+            .mapToLong(payment -> model.reversed(payment) + model.possiblyReversed(payment))
+            .sum();
     if (!order.is("PAID") || corrected(order) == 0) {
       return reversed;
     }
@@ -68,12 +71,13 @@ final class PaymentRules {
   }
 
   /**
-   * Returns the net amount that each payment contributes to the order. A rejected payment
+   * Returns the net amount that each payment contributes to the order. A refused payment
    * contributes only if its net amount is negative.
    */
   private LongStream shares(Order order) {
     return order.payments.stream()
-        .mapToLong(payment -> payment.isRefused ? Math.min(0, held(payment)) : held(payment));
+        .mapToLong(
+            payment -> payment.isRefused ? model.shareOfRefused(held(payment)) : held(payment));
   }
 
   long held(Order order) {
@@ -158,7 +162,7 @@ final class PaymentRules {
 
   /**
    * Returns the sum of an order's pending refunds. The sum can exceed a {@code long} if several
-   * payments were rejected.
+   * payments were refused.
    */
   BigInteger owed(Order order) {
     return order.payments.stream()
@@ -182,36 +186,17 @@ final class PaymentRules {
     return Math.max(0, order.settled + Math.min(0, held(order)));
   }
 
-  /**
-   * Marks an order's refunds as sent if refund tracking is off. Without tracking, the application
-   * must send refunds immediately.
-   */
-  void sendUntracked(Order order) {
-    if (!model.tracksRefunds) {
-      send(order);
-    }
-  }
-
-  private void send(Order order) {
-    long surplus = surplus(order);
-    accepted(order).stream().findFirst().ifPresent(payment -> payment.sentWithoutId += surplus);
-    for (ModelPayment payment : order.payments) {
-      payment.sentWithoutId += payment.isRefused ? Math.max(0, held(payment)) : 0;
-    }
-  }
-
-  /** Returns whether the engine's {@code payments()} API is available. */
-  private boolean hasLedger() {
-    return model.tracksRefunds || (model.autoTracking && model.rows.providerPayments.isEmpty());
-  }
-
   String record(Call.RecordEvent c) {
     if (c.amount() < (c.type() == PaymentEvent.Type.RECEIVED ? 0 : 1)) {
       return ResultFormat.INVALID_ARGUMENT;
     }
-    return hasLedger()
-        ? model.onOrder("record", null, c.order(), null, c, order -> record(order, c))
-        : ResultFormat.NOT_TRACKED;
+    return model.onOrder("record", null, c.order(), null, c, order -> record(order, c));
+  }
+
+  String receive(Order order, Call.ReceiveAmountDue c) {
+    String id = c.reference();
+    return record(
+        order, new Call.RecordEvent(order.id, PaymentEvent.Type.RECEIVED, id, id, due(order)));
   }
 
   private String record(Order order, Call.RecordEvent c) {
@@ -219,17 +204,23 @@ final class PaymentRules {
     if (known != null && known.order != order) {
       return ResultFormat.rejection("PAYMENT_OF_ANOTHER_ORDER", c.reference(), known.order.id);
     }
-    model.tracksRefunds = true;
+
     if (c.type() == PaymentEvent.Type.RECEIVED) {
       return receive(order, c.reference(), c.amount());
     }
     var identity = new Identity(c.type(), c.id());
+    boolean isUntyped = known != null && c.id().equals(known.untypedId);
     Long recorded = known == null ? null : known.amountOf(identity);
+    if (isUntyped && c.type() == PaymentEvent.Type.REVERSED) {
+      recorded = known.untyped();
+    }
     if (recorded != null && recorded != c.amount()) {
       return ResultFormat.rejection(
           "CONFLICTING_PAYMENT_EVENT", c.type(), c.id(), c.amount(), recorded);
     }
-    if (known != null && known.events.containsKey(identity)) {
+    if (isUntyped) {
+      known.classify(c.type());
+    } else if (known != null && known.events.containsKey(identity)) {
       return ResultFormat.line("order", order.id);
     }
     ModelPayment payment = payment(order, c.reference(), false);
@@ -248,7 +239,7 @@ final class PaymentRules {
       return ResultFormat.line(
           "order", order.id); // a REFUND_FAILED event has already recorded this refund
     }
-    return changed(order, payment, true, true);
+    return changed(order, payment, true);
   }
 
   String correct(Order order, Call.CorrectPayment c) {
@@ -267,7 +258,7 @@ final class PaymentRules {
     String id = "corrected-" + payment.events.size();
     payment.events.put(new Identity(PaymentEvent.Type.REVERSED, id), missing);
     if (!canBeReopened(order) || held(order) >= entitled(order) || wasReallyPaid(order)) {
-      return changed(order, payment, true, true);
+      return changed(order, payment, true);
     }
     if (order.accepted == null) {
       Instant start = order.reopenedAt == null ? order.created : order.reopenedAt;
@@ -301,52 +292,9 @@ final class PaymentRules {
         && (order.accepted != null || !hasMovedUnits);
   }
 
-  String report(Call.ReportPayment c) {
-    if (c.amount() < 0) {
-      return ResultFormat.INVALID_ARGUMENT;
-    }
-    return model.hasRepaymentsEnabled
-        ? model.onOrder("report", null, c.order(), null, c, order -> report(order, c))
-        : ResultFormat.NOT_TRACKED;
-  }
-
-  private String report(Order order, Call.ReportPayment c) {
-    ModelPayment known = model.rows.providerPayments.get(c.reference());
-    return known != null && known.order != order
-        ? ResultFormat.rejection("KEY_REUSED", c.reference())
-        : receive(order, c.reference(), c.amount());
-  }
-
-  String confirm(Order order, Call.ConfirmPayment c) {
-    ModelPayment known = model.rows.providerPayments.get(c.reference());
-    if (known != null && known.order != order) {
-      return ResultFormat.rejection("KEY_REUSED", c.reference());
-    }
-    boolean isPlaced = order.is("PLACED");
-    long before = known == null ? 0 : model.alreadyReceived(known);
-    long due =
-        isPlaced
-            ? due(order)
-            : order.expires == null ? 0 : order.amount() - order.prepaid() - order.deducted;
-    long amount = c.amount() != null ? c.amount() : before > 0 ? before : due;
-    if (known == null ? isPlaced && amount == due : !known.isRefused) {
-      return receive(order, c.reference(), amount);
-    }
-    if ((model.tracksRefunds || !isPlaced) && amount > before) {
-      long kept = kept(order);
-      ModelPayment payment = payment(order, c.reference(), true);
-      payment.received = amount;
-      payment.modified = model.modified(payment.modified);
-      changed(order, payment, kept(order) != kept || releasable(order) > 0, false);
-    }
-    return isPlaced
-        ? ResultFormat.rejection(
-            "WRONG_PAYMENT_AMOUNT", order.id, due, known == null ? amount : before)
-        : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, model.toReturn(amount));
-  }
-
-  private String receive(Order order, String reference, long total) {
+  private String receive(Order order, String reference, long reported) {
     ModelPayment known = model.rows.providerPayments.get(reference);
+    long total = known == null ? reported : model.receivedAfter(known, reported);
     if (total <= (known == null ? 0 : known.received)) {
       return ResultFormat.line("order", order.id);
     }
@@ -361,11 +309,11 @@ final class PaymentRules {
     }
     payment.modified = model.modified(payment.modified);
     if (order.is("PLACED") && before == 0 && !payment.isRefused && total >= due) {
-      sendUntracked(order);
+
       // Refunds and chargebacks that arrived before the payment apply after the order is paid.
       return paid(order, payment);
     }
-    return changed(order, payment, kept(order) != kept || releasable(order) > 0, true);
+    return changed(order, payment, kept(order) != kept || releasable(order) > 0);
   }
 
   private ModelPayment payment(Order order, String reference, boolean isRefused) {
@@ -379,20 +327,20 @@ final class PaymentRules {
   }
 
   /** Updates the order and the balance after a new payment event. */
-  private String changed(Order order, ModelPayment payment, boolean hasEvent, boolean isAccepted) {
+  private String changed(Order order, ModelPayment payment, boolean hasEvent) {
     long released = releasable(order);
     if (released > 0) {
       order.settled -= released;
       model.refund(order, released);
     }
-    sendUntracked(order);
+
     if (isCovered(order)) {
       return paid(order, payment);
     }
     if (hasEvent) {
       order.touch(model);
       model.writeEvent("ORDER_MONEY_CHANGED", order, due(order));
-    } else if (isAccepted) {
+    } else {
       order.version++;
     }
     return ResultFormat.line("order", order.id);
@@ -430,34 +378,56 @@ final class PaymentRules {
   }
 
   String findDue() {
-    return hasLedger() ? ResultFormat.line("due", owed()) : ResultFormat.NOT_TRACKED;
+    return ResultFormat.line("due", owed());
   }
 
-  String markRefundsSent(Call.MarkRefundsSent c) {
-    if (!model.hasRepaymentsEnabled) {
-      return ResultFormat.NOT_TRACKED;
+  String store(Call.OnRows call) {
+    Order order = model.rows.orders.get(call.order());
+    if (order == null) {
+      return ResultFormat.NOTHING;
+    } else if (call instanceof Call.StoreRefusedPayment c) {
+      return storeRefused(order, c);
     }
-    Order order = model.rows.orders.get(c.order());
-    if (order == null || owed(order).signum() == 0 || accepted(order).size() > 1) {
-      return ResultFormat.rejection("REPAYMENT_NOT_FOUND", Long.MAX_VALUE);
+    return call instanceof Call.StoreUntypedEvent c
+        ? storeUntyped(order, c)
+        : markRefundsSent(order);
+  }
+
+  private String storeRefused(Order order, Call.StoreRefusedPayment c) {
+    if (model.rows.providerPayments.containsKey(c.reference())) {
+      return ResultFormat.NOTHING;
     }
-    String sent = ResultFormat.line("repayment", order.id, owed(order));
-    send(order);
-    order.version++;
-    return sent;
+    payment(order, c.reference(), true).received = c.amount();
+    return ResultFormat.line("refused", order.id);
+  }
+
+  private String storeUntyped(Order order, Call.StoreUntypedEvent c) {
+    if (order.reference == null
+        || order.payments.stream().anyMatch(each -> !each.events.isEmpty())) {
+      return ResultFormat.NOTHING;
+    }
+    ModelPayment payment = model.rows.providerPayments.get(order.reference);
+    payment.events.put(new Identity(PaymentEvent.Type.REFUNDED, c.id()), c.amount());
+    payment.untypedId = c.id();
+    changed(order, payment, true);
+    return ResultFormat.line("untyped", order.id);
+  }
+
+  private String markRefundsSent(Order order) {
+    BigInteger owed = owed(order);
+    if (owed.signum() == 0 || accepted(order).size() > 1) {
+      return ResultFormat.NOTHING;
+    }
+    long surplus = surplus(order);
+    for (ModelPayment payment : order.payments) {
+      payment.sentWithoutId += payment.isRefused ? Math.max(0, held(payment)) : surplus;
+    }
+    return ResultFormat.line("unidentified", order.id, owed);
   }
 
   /** Returns the expected result of {@link Call.FindAmounts} for an order. */
   String money(Order order) {
-    long returned = model.totalRefunds(order);
-    boolean isOwed = order.is("CANCELLED") && order.reference != null && !order.isCancelledAsCredit;
-    long toReturn = isOwed ? order.providerPart() - model.providerShare(order, returned) : 0;
     return ResultFormat.line(
-        "money",
-        due(order),
-        model.toReturn(toReturn),
-        returned,
-        hasLedger() ? owed(order) : null,
-        isRefunded(order));
+        "money", due(order), model.totalRefunds(order), owed(order), isRefunded(order));
   }
 }

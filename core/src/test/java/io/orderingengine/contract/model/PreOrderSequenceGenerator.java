@@ -48,7 +48,6 @@ record PreOrderSequenceGenerator(Random random) {
   }
 
   private Call order(List<Call.Line> lines) {
-    return new Call.Order(
-        random.nextInt(4) > 0, 1, lines, null, 0, null, null, null, 0, 0, null, null);
+    return new Call.Order(random.nextInt(4) > 0, 1, lines, null, 0, null, null, 0, 0, null, null);
   }
 }

@@ -42,18 +42,6 @@ class ReferenceModel {
   final Duration unpaidFor;
   Instant now;
 
-  /** Whether the engine was built with {@code repayments(true)}. */
-  boolean hasRepaymentsEnabled;
-
-  /**
-   * Whether the engine turns on refund tracking automatically, because tracking was not configured
-   * explicitly.
-   */
-  boolean autoTracking;
-
-  /** Whether provider refunds stay pending until they are recorded as sent. */
-  boolean tracksRefunds;
-
   /** Whether the engine was built with {@code sharedRefunds(true)}. */
   boolean sharesRefunds;
 
@@ -150,16 +138,12 @@ class ReferenceModel {
           : onOrder("pay", c.user(), c.order(), null, order -> orderRules.pay(order, c.amount()));
     } else if (call instanceof Call.AcceptUnpaid c) {
       return onOrder("accept", null, c.order(), null, orderRules::acceptUnpaid);
-    } else if (call instanceof Call.ConfirmPayment c) {
-      return onOrder("confirm", null, c.order(), null, order -> paymentRules.confirm(order, c));
-    } else if (call instanceof Call.ReportPayment c) {
-      return paymentRules.report(c);
+    } else if (call instanceof Call.ReceiveAmountDue c) {
+      return onOrder("record", null, c.order(), null, order -> paymentRules.receive(order, c));
     } else if (call instanceof Call.RecordEvent c) {
       return paymentRules.record(c);
     } else if (call instanceof Call.CorrectPayment c) {
-      return tracksRefunds
-          ? onOrder("correct", null, c.order(), null, order -> paymentRules.correct(order, c))
-          : ResultFormat.NOT_TRACKED;
+      return onOrder("correct", null, c.order(), null, order -> paymentRules.correct(order, c));
     } else if (call instanceof Call.Refund c) {
       return refundRules.refund(c);
     } else if (call instanceof Call.GrantRefund c) {
@@ -180,8 +164,8 @@ class ReferenceModel {
       return onOrder("ship", null, c.order(), null, orderRules::ship);
     } else if (call instanceof Call.ReturnCoupon c) {
       return onOrder("return", null, c.order(), null, orderRules::returnCoupon);
-    } else if (call instanceof Call.Expire c) {
-      return closingRules.expire(c.max());
+    } else if (call instanceof Call.Expire) {
+      return closingRules.expire();
     } else if (call instanceof Call.ChangeCoupon c) {
       return onOrder("coupon", c.user(), c.order(), null, order -> unpaidRules.change(order, c));
     } else if (call instanceof Call.ChangeDeadline c) {
@@ -195,17 +179,10 @@ class ReferenceModel {
     } else if (call instanceof Call.ShareRefunds) {
       sharesRefunds = true;
       return ResultFormat.NOTHING;
-    } else if (call instanceof Call.EnableRefundTracking) {
-      hasRepaymentsEnabled = true;
-      tracksRefunds = true;
-      return ResultFormat.NOTHING;
-    } else if (call instanceof Call.UseAutoTracking) {
-      autoTracking = true;
-      return ResultFormat.NOTHING;
     } else if (call instanceof Call.FindPendingRefunds) {
       return paymentRules.findDue();
-    } else if (call instanceof Call.MarkRefundsSent c) {
-      return paymentRules.markRefundsSent(c);
+    } else if (call instanceof Call.OnRows c) {
+      return paymentRules.store(c);
     } else if (call instanceof Call.FindAmounts c) {
       return onOrder("find", null, c.order(), null, paymentRules::money);
     } else if (call instanceof Call.FindByKey c) {
@@ -311,14 +288,6 @@ class ReferenceModel {
   /** Returns the model's state as sorted text lines, for comparison with a store's rows. */
   final List<String> lines() {
     return Stream.concat(rows.lines().stream(), paymentRules.owed().stream()).sorted().toList();
-  }
-
-  /**
-   * Returns the expected result of the deprecated {@code toReturn()} methods: the given amount, or
-   * zero if refunds are tracked automatically.
-   */
-  final long toReturn(long amount) {
-    return autoTracking && tracksRefunds ? 0 : amount;
   }
 
   /** Returns the payment status of an order that has refunds. */
@@ -479,9 +448,19 @@ class ReferenceModel {
     return order.deducted + share.longValueExact();
   }
 
-  /** Returns the amount received so far for a payment. */
-  long alreadyReceived(ModelPayment payment) {
-    return payment.received;
+  /** Returns what a payment has received after the provider has reported a total. */
+  long receivedAfter(ModelPayment payment, long total) {
+    return Math.max(payment.received, total);
+  }
+
+  /** Returns the part of a refused payment's net amount that counts towards its order. */
+  long shareOfRefused(long held) {
+    return Math.min(0, held);
+  }
+
+  /** Returns the refunds that the customer owes like a chargeback, because they may be one. */
+  long possiblyReversed(ModelPayment payment) {
+    return payment.untyped();
   }
 
   /**

@@ -270,7 +270,7 @@ final class RefundRules {
     order.hasRefunds = true;
     creditBalance(order, toBalance);
     long credit = payments.credit(order, owed);
-    payments.sendUntracked(order);
+
     order.change(model, order.is("PAID") ? model.refundStatus(order) : order.payment);
     model.writeEvent("ORDER_REFUNDED", order, amount);
     if (ExchangeRules.isCompleted(order)) {
@@ -295,16 +295,9 @@ final class RefundRules {
     String reference = deducted > 0 && deducted == amount ? null : order.reference;
     long points = order.reference == null ? 0 : toBalance - released;
     model.write("refund", order.id, amount, points, released, deducted, model.now);
-    long toReturn = credit > 0 ? 0 : model.toReturn(amount - toBalance - deducted);
+
     return ResultFormat.line(
-        "refund",
-        order.id,
-        amount,
-        reference,
-        toBalance + credit,
-        deducted,
-        toReturn,
-        alreadyReturned);
+        "refund", order.id, amount, reference, toBalance + credit, deducted, alreadyReturned);
   }
 
   /**

@@ -47,7 +47,7 @@ final class RefundSendingDriver {
       numbers.ignoreVersions();
       return ResultFormat.NOTHING;
     } else if (provider == null) {
-      return ResultFormat.NOT_TRACKED;
+      return ResultFormat.NOTHING;
     } else if (call instanceof Call.SendRefunds c) {
       return run(c.response());
     } else if (call instanceof Call.RetryRefund c) {

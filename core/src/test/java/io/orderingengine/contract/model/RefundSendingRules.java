@@ -34,12 +34,11 @@ final class RefundSendingRules {
   String apply(Call.OnSending call) {
     if (call instanceof Call.HandleRefunds c) {
       model.rows.hasHandler = true;
-      model.autoTracking = true;
-      model.tracksRefunds = true;
+
       listsEvents = c.listsEvents();
       return ResultFormat.NOTHING;
     } else if (!model.rows.hasHandler) {
-      return ResultFormat.NOT_TRACKED;
+      return ResultFormat.NOTHING;
     } else if (call instanceof Call.SendRefunds c) {
       return run(c.response());
     } else if (call instanceof Call.RetryRefund c) {

@@ -37,7 +37,7 @@ final class RefundSequenceGenerator {
     List<Call.Line> two = List.of(new Call.Line(1, 2));
     for (long order = 1; order <= 2; order++) {
       long points = oneOf(0, 30);
-      calls.add(new Call.Order(false, 1, two, null, 0, null, null, null, 0, points, null));
+      calls.add(new Call.Order(false, 1, two, null, 0, null, null, 0, points, null));
       calls.add(received(order, oneOf(100, 110) - points));
     }
   }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 /** The text format used to compare the model's results and rows with the engine's. */
 final class ResultFormat {
   static final String INVALID_ARGUMENT = "bad argument";
-  static final String NOT_TRACKED = "off";
+
   static final String NOTHING = "nothing";
   static final String ORDER_MONEY = "money of the order";
   private static final String REJECTION_PREFIX = "no ";

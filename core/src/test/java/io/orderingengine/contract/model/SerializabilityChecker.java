@@ -16,8 +16,13 @@ import io.orderingengine.contract.model.Call.TopUp;
 import io.orderingengine.contract.model.Call.Withdraw;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.contract.support.ContractClock;
+import io.orderingengine.event.EventType;
+import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.EventRow;
+import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +38,8 @@ import java.util.stream.Stream;
 
 /**
  * Generates calls for concurrent clients of several engines, and checks that the results are
- * serializable. Each call has its own idempotency key, so the stored keys reveal the commit order.
+ * serializable. The stored idempotency keys reveal the commit order. A price change takes no key,
+ * so its event stands in for one.
  *
  * <p>The committed calls are replayed on the model, in commit order or an equivalent order. The
  * model must accept them all and end with the same rows as the store. Each rejection must be valid
@@ -43,6 +49,9 @@ import java.util.stream.Stream;
  */
 public final class SerializabilityChecker {
   private static final int USERS = 3;
+
+  /** Without the opening prices, so that the first change to each price is committed. */
+  private static final List<Long> PRICES = List.of(1L, 2L, 4L, 5L, 6L, 8L, 9L);
 
   private final Instant start;
   private final Duration unpaidFor;
@@ -123,14 +132,35 @@ public final class SerializabilityChecker {
           case 0 -> new TopUp(user, 9, key);
           case 1 -> new Withdraw(user, 30, key);
           case 2 -> new AdjustStock(option, random.nextInt(2) == 0 ? -1L : 1L, key);
-          case 3 -> new ChangePrice(option, 1L + random.nextInt(9), key);
+          case 3 -> new ChangePrice(option, PRICES.get(random.nextInt(PRICES.size())));
           case 4, 5 -> new Issue(1, user, key);
           case 10, 11 -> new Cancel(null, order, key);
           case 12, 13 -> new Pay(null, order, key);
-          case 6, 7 -> new Call.Order(false, user, lines, issued, 0, null, null, null, 0, 0, key);
-          default -> new Call.Order(true, user, lines, issued, 0, null, null, null, 0, 0, key);
+          case 6, 7 -> new Call.Order(false, user, lines, issued, 0, null, null, 0, 0, key);
+          default -> new Call.Order(true, user, lines, issued, 0, null, null, 0, 0, key);
         };
-    return planned(call, key);
+    return planned(
+        call,
+        call instanceof ChangePrice c ? priceKey(numbers.id(Kind.OPTION, option), c.price()) : key);
+  }
+
+  private static String priceKey(long optionId, long price) {
+    return "price " + price + " of " + optionId;
+  }
+
+  /** Returns the keys of a commit's calls in the order of the calls, which its events show. */
+  public static List<CommandKeyRow> keysOf(Changes commit) {
+    List<CommandKeyRow> keys = new ArrayList<>(commit.inserts(Table.COMMAND_KEYS));
+    int next = 0;
+    for (EventRow event : commit.inserts(Table.EVENTS)) {
+      long subject = event.subjectId();
+      if (event.type() == EventType.PRICE_CHANGED) {
+        String key = priceKey(subject, event.amount());
+        keys.add(next, new CommandKeyRow(0, "price", key, "", subject, event.createdAt()));
+      }
+      next += 1 + keys.stream().skip(next).map(CommandKeyRow::resultId).toList().indexOf(subject);
+    }
+    return keys;
   }
 
   /**
@@ -138,13 +168,19 @@ public final class SerializabilityChecker {
    *
    * @return the number of the order that the call returned, or 0
    */
-  public long execute(PlannedCall planned, OrderingEngine engine, List<CommandKeyRow> commits) {
+  public long execute(
+      PlannedCall planned,
+      OrderingEngine engine,
+      OrderingStore store,
+      List<CommandKeyRow> commits) {
     int from = commits.size();
     commitsAtStart.putIfAbsent(planned.key(), from);
     Instant begin = clock.instant();
     Call call = (Call) planned.call();
     String answer =
-        new EngineDriver(engine, new ContractClock(start), false, numbers).execute(call).get();
+        new EngineDriver(engine, store, new ContractClock(start), false, numbers)
+            .execute(call)
+            .get();
     if (ResultFormat.isAccepted(answer)) {
       accepted.add(planned.key());
     } else {
@@ -162,7 +198,9 @@ public final class SerializabilityChecker {
   /** Describes the first difference from the model. Returns empty if there is none. */
   public Optional<String> difference(List<CommandKeyRow> commits, StoreQueries queries) {
     List<String> written = commits.stream().map(CommandKeyRow::idempotencyKey).toList();
-    if (written.stream().distinct().count() < written.size()) {
+    List<String> once =
+        written.stream().filter(key -> !(calls.get(key) instanceof ChangePrice)).toList();
+    if (once.stream().distinct().count() < once.size()) {
       return Optional.of("a key was used twice: " + written);
     }
     if (!written.containsAll(accepted)) {
@@ -342,7 +380,6 @@ public final class SerializabilityChecker {
             c.lines(),
             number(Kind.ISSUED, c.issuedCoupon()),
             c.discount(),
-            c.expectedTotal(),
             c.externalId(),
             c.payWithinSeconds(),
             c.fee(),

@@ -334,7 +334,7 @@ final class StoreRowFormatter {
         o.discountAmount(),
         o.paymentAmount(),
         o.feeAmount(),
-        o.fromBalance() == 0 ? null : o.fromBalance(),
+        chosenBalancePart(o),
         o.otherRefunds(),
         o.keptAmount(),
         orZero(o.settledAmount()),
@@ -343,9 +343,15 @@ final class StoreRowFormatter {
         o.expiresAt(),
         o.acceptedAt(),
         o.shippedAt(),
-        numbers.version(o.id(), o.version()),
+        numbers.version(o.version()),
         o.createdAt(),
         o.modifiedAt());
+  }
+
+  private static Long chosenBalancePart(OrderRow o) {
+    long part =
+        orZero(o.chosenBalanceAmount() == null ? o.balanceAmount() : o.chosenBalanceAmount());
+    return part == 0 ? null : (Long) part;
   }
 
   private String payment(PaymentRow p) {
@@ -367,7 +373,7 @@ final class StoreRowFormatter {
         number(subject(e.type()), e.subjectId()),
         e.userId() == 0 ? (Long) 0L : number(Kind.USER, e.userId()),
         e.amount(),
-        numbers.version(e.subjectId(), e.version()),
+        numbers.version(e.version()),
         e.createdAt());
   }
 

@@ -21,7 +21,6 @@ record TradeSequenceGenerator(Random random) {
   /** Sets up the shop, and places its first order. */
   List<Call> opening() {
     List<Call> calls = new ArrayList<>();
-    calls.add(random.nextBoolean() ? new Call.UseAutoTracking() : new Call.EnableRefundTracking());
     calls.add(new Call.Register("Ada", null, 500, null));
     calls.add(new Call.Register("Bob", null, 5, null));
     calls.add(new Call.AddProduct(null, List.of(new Call.NewOption(7, 9, null, null)), null));
@@ -80,7 +79,7 @@ record TradeSequenceGenerator(Random random) {
           new Call.RecordEvent(
               order, EVENTS.get(random.nextInt(EVENTS.size())), "r" + order, "m", 3);
       case 16 -> new Call.AdvanceClock(oneOf(60, 1_800, 1_800, 86_400));
-      case 17 -> new Call.Expire(null);
+      case 17 -> new Call.Expire();
       case 18 -> new Call.Issue(1, oneOf(1, 2), null);
       case 19 -> new Call.ChangeCoupon(null, order, random.nextBoolean() ? null : 1L);
       case 20 -> new Call.Pay(null, order, null);
@@ -103,7 +102,6 @@ record TradeSequenceGenerator(Random random) {
             lines,
             null,
             0,
-            null,
             null,
             null,
             oneOf(0, 3),

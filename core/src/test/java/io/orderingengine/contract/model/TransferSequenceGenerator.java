@@ -14,7 +14,7 @@ record TransferSequenceGenerator(Random random) {
   List<Call> sequence() {
     var trade = new TradeSequenceGenerator(random);
     List<Call> calls = trade.opening();
-    calls.set(0, new Call.EnableRefundTracking());
+
     for (int step = 0; step < 30; step++) {
       long order = random.nextInt(6) == 0 ? 2 : 1;
       String payment = "manual-" + (step / 8 + random.nextInt(2));

@@ -66,26 +66,24 @@ final class UnpaidOrderDriver {
     return ResultFormat.NOTHING;
   }
 
-  String expire(Call.Expire c) {
-    return script == null || (c.max() != null && c.max() < 1)
-        ? ResultFormat.line("expired", runExpiry(c), List.of())
-        : expireWithCloser(c);
+  String expire() {
+    return script == null
+        ? ResultFormat.line("expired", runExpiry(), List.of())
+        : expireWithCloser();
   }
 
-  private int runExpiry(Call.Expire c) {
-    return c.max() == null
-        ? engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders()
-        : engine.orders().expireUnpaid(c.max());
+  private int runExpiry() {
+    return engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders();
   }
 
-  private String expireWithCloser(Call.Expire c) {
+  private String expireWithCloser() {
     Map<OrderId, Integer> openPayments = new HashMap<>();
     for (long order = 1; numbers.isKnown(Kind.ORDER, order); order++) {
       openPayments.put(id(order), engine.payments().openPayments(id(order)).size());
     }
     var closer = new ScriptedCloser(script, openPayments);
     MaintenanceSettings.of(engine.maintenance()).paymentCloser(closer);
-    int expired = runExpiry(c);
+    int expired = runExpiry();
     if (ScriptedCloser.canFail(script)) {
       clock.advance(ScriptedCloser.LONGEST_BACKOFF);
     }

@@ -105,7 +105,7 @@ final class UnpaidOrderRules {
       return notAwaitingPayment(order);
     }
     return model.isOver(order.expires)
-        ? ResultFormat.rejection("NOT_PAYABLE", order.id, order.status, 0)
+        ? ResultFormat.rejection("NOT_PAYABLE", order.id, order.status)
         : null;
   }
 

@@ -48,7 +48,6 @@ final class UnpaidOrderSequenceGenerator {
 
   /** Sets up the shop. Ada gets issued coupons 1 and 2, and Bob gets issued coupon 3. */
   private void openShop() {
-    calls.add(random.nextBoolean() ? new Call.UseAutoTracking() : new Call.EnableRefundTracking());
     calls.add(new Call.Register("Ada", null, 500, null));
     calls.add(new Call.Register("Bob", null, 0, null));
     calls.add(new Call.AddProduct(null, List.of(option(), option()), null));
@@ -87,13 +86,13 @@ final class UnpaidOrderSequenceGenerator {
       default -> {
         calls.add(
             new Call.AdvanceClock(oneOf(random, 0, 600, 1_800, 1_800, 10_799, 10_800, 14_400)));
-        calls.add(new Call.Expire(random.nextInt(12) == 0 ? 1 : null));
+        calls.add(new Call.Expire());
       }
     }
   }
 
   private Call changePrice() {
-    return new Call.ChangePrice(1, oneOf(random, 1, 20), null);
+    return new Call.ChangePrice(1, oneOf(random, 1, 20));
   }
 
   private Call changeCoupon(long order) {
