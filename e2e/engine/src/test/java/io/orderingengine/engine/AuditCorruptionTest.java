@@ -8,6 +8,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductId;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
@@ -298,11 +299,17 @@ class AuditCorruptionTest {
     OrderRow order = requireNonNull(shop.queries().find(Table.ORDERS, payment.orderId()));
     return payment.received() == 0
         || order.status() == OrderStatus.CANCELLED
-        || shop.queries().outsidePayments(order.id()).size() > 1;
+        || paymentsOf(order.id()).size() > 1;
+  }
+
+  private List<OutsidePaymentRow> paymentsOf(long order) {
+    return StoreInvariants.rows(shop.queries(), Table.OUTSIDE_PAYMENTS).stream()
+        .filter(payment -> payment.orderId() == order)
+        .toList();
   }
 
   private boolean precedesItsPayment(ColumnCorruption<?> corruption) {
-    return shop.queries().outsidePayments(repayment(corruption).orderId()).stream()
+    return paymentsOf(repayment(corruption).orderId()).stream()
         .allMatch(payment -> payment.received() == 0);
   }
 

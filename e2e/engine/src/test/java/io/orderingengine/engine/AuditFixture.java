@@ -5,12 +5,12 @@ import static io.orderingengine.payment.PaymentEvent.refundFailed;
 import static io.orderingengine.payment.PaymentEvent.refunded;
 import static io.orderingengine.payment.PaymentEvent.reinstated;
 import static io.orderingengine.payment.PaymentEvent.reversed;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.StoredPayments;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -42,13 +42,8 @@ final class AuditFixture {
   private final ProductOptionId mug;
 
   private AuditFixture(OrderingStore store) {
-    engine =
-        OrderingEngine.builder()
-            .store(store)
-            .clock(clock)
-            .repayments(true)
-            .sharedRefunds(true)
-            .build();
+    engine = OrderingEngine.builder().store(store).clock(clock).sharedRefunds(true).build();
+
     orders = engine.orders();
     NewUser user = NewUser.named("Ada").openingBalance(Money.of(100_000));
     ada = engine.users().register(user).orElseThrow().id();
@@ -63,7 +58,7 @@ final class AuditFixture {
     shop.awaitPayment();
     shop.refundCards();
     shop.reversePayments();
-    shop.useDeprecatedCalls();
+    shop.storeRowsThatNoCallWrites(store);
     shop.countStock();
     shop.shipParcels();
     shop.creditExchangeAndClaim();
@@ -177,16 +172,14 @@ final class AuditFixture {
     record(place(cart()), reversed("early", "dp_5", Money.of(400)));
   }
 
-  @SuppressWarnings("deprecation")
-  private void useDeprecatedCalls() {
-    assertThat(orders.confirmPayment(place(cart()), "refused", Money.of(999)).isAccepted())
-        .isFalse();
-    engine.repayments().done(pendingRefund(refund(paid("done"), 300))).orElseThrow();
+  private void storeRowsThatNoCallWrites(OrderingStore store) {
+    StoredPayments.refusedPayment(store, place(cart()), "refused", 999, clock.instant());
+    StoredPayments.sentWithoutId(engine, store, pendingRefund(refund(paid("done"), 300)));
     OrderId matched = refund(paid("matched"), 300);
-    engine.repayments().done(pendingRefund(matched)).orElseThrow();
+    StoredPayments.sentWithoutId(engine, store, pendingRefund(matched));
     record(matched, refunded("matched", "re_5", Money.of(100)));
-    paid("untyped");
-    engine.repayments().returned("untyped", "re_6", Money.of(200)).orElseThrow();
+    StoredPayments.untypedEvent(
+        engine, store, paid("untyped"), reversed("untyped", "re_6", Money.of(200)));
   }
 
   private void shipParcels() {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.memory.InMemoryStore;
@@ -76,10 +77,9 @@ class ContextClassLoaderTest {
         OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
       ShopFixtures.over(engine).user("Ada", 100);
       thread.setContextClassLoader(application);
-      engine
-          .events()
-          .deliver(
-              Delivery.to(event -> observed.add(Thread.currentThread().getContextClassLoader())));
+      TestMaintenance.deliverEvents(
+          engine,
+          Delivery.to(event -> observed.add(Thread.currentThread().getContextClassLoader())));
     }
     assertThat(observed).containsExactly(application);
   }

@@ -4,6 +4,7 @@ import static io.orderingengine.order.PaymentStatus.PENDING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -41,7 +42,9 @@ class DanglingReferencesTest {
       clock.advance(Duration.ofMinutes(1));
       var valid = engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow();
       clock.advance(Duration.ofHours(1));
-      assertThat(engine.orders().expireUnpaid(1_000)).as("expired orders").isEqualTo(1);
+      assertThat(engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders())
+          .as("expired orders")
+          .isEqualTo(1);
       assertThat(engine.orders().find(valid.id()).orElseThrow().status())
           .isEqualTo(OrderStatus.CANCELLED);
       assertThat(engine.orders().find(broken).orElseThrow().status()).isEqualTo(OrderStatus.PLACED);
@@ -58,14 +61,58 @@ class DanglingReferencesTest {
     long id = store.reserveIds(3);
     Instant end = now.plusSeconds(1);
     var order =
-        new OrderRow(id, user, null, now, OrderStatus.PLACED, 10, 0, 10, null, end, 1, now, now);
+        new OrderRow(
+            id,
+            user,
+            null,
+            now,
+            OrderStatus.PLACED,
+            10,
+            0,
+            10,
+            null,
+            end,
+            1,
+            now,
+            now,
+            null,
+            null,
+            null,
+            null,
+            null,
+            false,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            false,
+            null,
+            null);
     store.commit(
         Changes.builder()
             .insert(Table.ORDERS, order)
             .insert(Table.PAYMENTS, new PaymentRow(id + 1, id, PENDING, 10, null, null, now, now))
             .insert(
                 Table.ORDER_ITEMS,
-                new OrderItemRow(id + 2, id, MISSING_OPTION_ID, 10, 1, 0, 0, 0, now, now))
+                new OrderItemRow(
+                    id + 2,
+                    id,
+                    MISSING_OPTION_ID,
+                    10,
+                    1,
+                    0,
+                    0,
+                    0,
+                    now,
+                    now,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null))
             .build());
     return id;
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -139,9 +141,9 @@ final class DeadlinesWithClockSkewTest {
           throw new IllegalStateException("the provider is down");
         };
 
-    assertThat(correct.payments().sendRefunds(failing, 1)).isOne();
+    assertThat(TestMaintenance.trySendRefunds(correct, failing).failures()).hasSize(1);
 
-    RepaymentRow refund = store.queries().repayments(order.value()).get(0);
+    RepaymentRow refund = StoreInvariants.rows(store.queries(), Table.REPAYMENTS).get(0);
     assertThat(refund.retryAt()).as("the end of the lease").isEqualTo(START.plusSeconds(300));
   }
 
@@ -151,14 +153,14 @@ final class DeadlinesWithClockSkewTest {
     var wasPaidTwice = new AtomicBoolean(true);
     RefundHandler slow =
         request -> {
-          RepaymentRow refund = store.queries().repayments(order.value()).get(0);
+          RepaymentRow refund = StoreInvariants.rows(store.queries(), Table.REPAYMENTS).get(0);
           clock.set(refund.claimedUntil().minusSeconds(1));
           fast.orders().ship(order).orElseThrow();
           wasPaidTwice.set(correct.payments().recordManualRefund(refund.id()).isAccepted());
           return "refund";
         };
 
-    assertThat(correct.payments().sendRefunds(slow, 1)).isOne();
+    assertThat(TestMaintenance.sendRefunds(correct, slow)).isOne();
 
     assertThat(wasPaidTwice).isFalse();
   }

@@ -17,6 +17,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.RunningMaintenance;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.memory.InMemoryStore;
@@ -243,9 +244,10 @@ final class MaintenanceTest {
         other.users().register(NewUser.named("Ada"), "key-" + i).orElseThrow();
       }
       clock.advance(DAY.multipliedBy(2));
-      assertThat(other.forgetKeys(DAY, 2)).isEqualTo(2);
+      other.users().register(NewUser.named("Bob"), "young").orElseThrow();
+      assertThat(TestMaintenance.purgeKeys(other, DAY)).isEqualTo(5);
     }
-    assertThat(read).hasSize(2);
+    assertThat(read).hasSize(5);
   }
 
   @Test

@@ -12,7 +12,6 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.PaymentNotFound;
 import io.orderingengine.payment.ConflictingPaymentEvent;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
@@ -44,7 +43,7 @@ class MessageTruncationTest {
   private static final int MAX_MESSAGE = 700;
 
   private final OrderingEngine engine =
-      OrderingEngine.builder().store(InMemoryStore.create()).repayments(true).build();
+      OrderingEngine.builder().store(InMemoryStore.create()).build();
   private final NewProduct mugs = NewProduct.named("Mug", Money.of(30), 5);
   private final Product mug = engine.catalog().add(mugs).orElseThrow();
   private final UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
@@ -65,7 +64,6 @@ class MessageTruncationTest {
         engine.coupons(),
         engine.orders(),
         engine.payments(),
-        engine.repayments(),
         mugs,
         mug,
         mug.id(),
@@ -144,7 +142,6 @@ class MessageTruncationTest {
             new KeyReused(HUGE),
             new ExternalIdTaken(HUGE, HUGE, 1),
             new AmountOutOfRange(HUGE, Money.ZERO),
-            new PaymentNotFound(HUGE),
             new PaymentOfAnotherOrder(HUGE, order));
     assertThat(rejections).allMatch(rejection -> rejection.message().length() <= MAX_MESSAGE);
     assertThat(new ConflictingPaymentEvent(event, Money.ZERO).toString().length())

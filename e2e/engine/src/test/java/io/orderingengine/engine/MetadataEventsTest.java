@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
@@ -38,7 +39,7 @@ class MetadataEventsTest {
     assertThat(last.version()).isEqualTo(3);
 
     List<OrderingEvent> events = new CopyOnWriteArrayList<>();
-    engine.events().deliver(Delivery.to(events::add));
+    TestMaintenance.deliverEvents(engine, Delivery.to(events::add));
     assertThat(engine.audit().isClean()).isTrue();
     return events.stream().filter(event -> event.version() > order.version()).toList();
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.contract.support.TestMaintenance;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.Delivery;
@@ -55,11 +57,12 @@ class OutageTest {
           Map.entry("pay", shop -> shop.engine.orders().pay(shop.placed).isAccepted()),
           Map.entry("pay as the user", Fixture::payAsUser),
           Map.entry(
-              "confirm",
-              shop -> shop.engine.orders().confirmPayment(shop.placed, "card 1").isAccepted()),
+              "record a payment",
+              shop -> TestPayments.receive(shop.engine, shop.placed, "card 1", 10).isAccepted()),
           Map.entry("cancel", shop -> shop.engine.orders().cancel(shop.paid).isAccepted()),
           Map.entry(
-              "cancel unpaid", shop -> shop.engine.orders().cancelUnpaid(shop.placed).isAccepted()),
+              "cancel unpaid",
+              shop -> shop.engine.orders().ifVersion(1).cancel(shop.placed).isAccepted()),
           Map.entry(
               "refund", shop -> shop.engine.orders().refund(shop.paid, Money.of(1)).isAccepted()),
           Map.entry(
@@ -137,7 +140,7 @@ class OutageTest {
       Checkout cart = Checkout.by(ada).item(mug.id(), 1);
       paid = engine.orders().checkout(cart).orElseThrow().id();
       placed = engine.orders().place(cart).orElseThrow().id();
-      engine.events().deliver(Delivery.to(event -> refuse()));
+      TestMaintenance.tryDeliverEvents(engine, Delivery.to(event -> refuse()));
     }
 
     @Override
@@ -150,18 +153,12 @@ class OutageTest {
     }
 
     boolean payAsUser() {
-      return engine
-          .orders()
-          .forUser(ada)
-          .payAsync(placed)
-          .toCompletableFuture()
-          .join()
-          .isAccepted();
+      return engine.orders().forUser(ada).pay(placed).isAccepted();
     }
 
     boolean expires() {
       clock.advance(UNPAID_FOR);
-      return engine.orders().expireUnpaid(10) == 1;
+      return TestMaintenance.expireOrders(engine) == 1;
     }
   }
 

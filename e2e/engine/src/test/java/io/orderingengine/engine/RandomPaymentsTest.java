@@ -2,18 +2,31 @@ package io.orderingengine.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.StoredPayments;
+import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Repayments;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.testing.TestShop;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.Table;
+import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,15 +40,21 @@ class RandomPaymentsTest {
   private static final int SEEDS = 500;
   private static final int CALLS = 20;
   private static final long BALANCE = 5_000;
+  private static final Instant NOW = Instant.parse("2026-03-01T10:00:00Z");
 
   @Test
   @Tag("everything")
   void everyPaymentIsRefundedToItsSourceAfterCancellation() {
     for (int seed = 0; seed < SEEDS; seed++) {
       boolean isShared = seed % 2 == 0;
-      try (TestShop shop =
-          TestShop.open(engine -> engine.repayments(true).sharedRefunds(isShared))) {
-        var scenario = new Scenario(shop, seed);
+      OrderingStore store = InMemoryStore.create();
+      try (OrderingEngine engine =
+          OrderingEngine.builder()
+              .store(store)
+              .clock(Clock.fixed(NOW, ZoneOffset.UTC))
+              .sharedRefunds(isShared)
+              .build()) {
+        var scenario = new Scenario(ShopFixtures.over(engine), store, seed);
         scenario.run();
         scenario.cancelAndAssertFullRefund();
       }
@@ -45,19 +64,21 @@ class RandomPaymentsTest {
   private static final class Scenario {
     private final Map<String, Long> received = new HashMap<>();
     private final Map<String, Money> disputed = new HashMap<>();
-    private final TestShop shop;
+    private final ShopFixtures shop;
+    private final OrderingStore store;
     private final int seed;
     private final Orders orders;
-    private final Repayments repayments;
+    private final Payments payments;
     private final UserId ada;
     private final ProductOptionId mug;
     private final OrderId order;
 
-    Scenario(TestShop shop, int seed) {
+    Scenario(ShopFixtures shop, OrderingStore store, int seed) {
+      this.store = store;
       this.shop = shop;
       this.seed = seed;
       orders = shop.engine().orders();
-      repayments = shop.engine().repayments();
+      payments = shop.engine().payments();
       ada = shop.user("Ada", BALANCE).id();
       mug = shop.product("Mug", 300, 3).id();
       order = orders.place(Checkout.by(ada).item(mug, 3).addFee(Money.of(100))).orElseThrow().id();
@@ -77,22 +98,53 @@ class RandomPaymentsTest {
     private void call(int kind, String card, Money amount) {
       Object unused =
           switch (kind) {
-            case 0, 1, 2 -> orders.reportPayment(order, card, receive(card, amount));
-            case 3 -> orders.confirmPayment(order, card, receive(card, amount));
+            case 0, 1, 2 -> receive(card, amount);
+            case 3 -> isNew(card) ? refuse(card, amount) : receive(card, amount);
             case 4 -> orders.payFromBalance(order, amount);
             case 5 -> orders.pay(order);
             case 6 -> orders.acceptUnpaid(order);
             case 7 -> orders.refund(order, amount);
             case 8 -> orders.refundItems(order, List.of(ReturnedItem.toStock(mug, 1)));
-            case 9, 10 -> repayments.returned(card, "dispute", dispute(card, amount));
-            case 11 -> repayments.failed(card, "dispute", dispute(card, amount));
-            default -> repayments.next(card).map(due -> repayments.done(due.id()));
+            case 9 -> payments.record(order, chargeback(card, amount));
+            case 10 ->
+                disputed.containsKey(card) || isNew(card)
+                    ? payments.record(order, chargeback(card, amount))
+                    : StoredPayments.untypedEvent(
+                        shop.engine(), store, order, chargeback(card, amount));
+            case 11 -> payments.record(order, reinstatement(card, amount));
+            default -> sendWithoutId(card);
           };
     }
 
-    private Money receive(String card, Money soFar) {
+    private boolean isNew(String card) {
+      return store.queries().find(Table.OUTSIDE_PAYMENTS.key(card)) == null;
+    }
+
+    private Order receive(String card, Money soFar) {
       received.merge(card, soFar.amount(), Math::max);
-      return soFar;
+      return payments.record(order, PaymentEvent.received(card, soFar)).orElseThrow();
+    }
+
+    private long refuse(String card, Money amount) {
+      received.put(card, amount.amount());
+      return StoredPayments.refusedPayment(store, order, card, amount.amount(), NOW);
+    }
+
+    private Optional<PendingRefund> sendWithoutId(String card) {
+      Optional<PendingRefund> next =
+          payments.pendingRefunds(order).stream()
+              .filter(refund -> refund.paymentId().equals(card))
+              .findFirst();
+      next.ifPresent(refund -> StoredPayments.sentWithoutId(shop.engine(), store, refund.id()));
+      return next;
+    }
+
+    private PaymentEvent chargeback(String card, Money amount) {
+      return PaymentEvent.reversed(card, "dispute", dispute(card, amount));
+    }
+
+    private PaymentEvent reinstatement(String card, Money amount) {
+      return PaymentEvent.reinstated(card, "dispute", dispute(card, amount));
     }
 
     /**
@@ -105,13 +157,13 @@ class RandomPaymentsTest {
 
     void cancelAndAssertFullRefund() {
       orders.cancel(order).orElseThrow();
-      disputed.keySet().retainAll(received.keySet());
-      disputed.forEach((card, amount) -> repayments.failed(card, "dispute", amount).orElseThrow());
+      disputed.forEach(
+          (card, amount) -> payments.record(order, reinstatement(card, amount)).orElseThrow());
       Map<String, Long> back = new HashMap<>();
-      repayments.of(order).stream()
+      StoreInvariants.rows(store.queries(), Table.REPAYMENTS).stream()
           .filter(each -> each.failedAt() == null)
-          .forEach(each -> back.merge(each.reference(), each.amount().amount(), Long::sum));
-      assertThat(back).as("repayments of seed %d", seed).isEqualTo(received);
+          .forEach(each -> back.merge(each.reference(), each.amount(), Long::sum));
+      assertThat(back).as("refunds of seed %d", seed).isEqualTo(received);
       assertThat(shop.engine().balances().find(ada).orElseThrow().amount())
           .as("balance of seed %d", seed)
           .isEqualTo(Money.of(BALANCE));

@@ -1,11 +1,15 @@
 package io.orderingengine.engine;
 
+import static io.orderingengine.contract.support.TestMaintenance.deliverEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.RunningMaintenance;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.OrderingStore;
@@ -58,7 +62,7 @@ class SlowEventHandlerTest {
   @Test
   void deliveryDoesNotReturnUntilSlowHandlerHasProcessedAllEvents() {
     Delivery slow = Delivery.to(event -> Thread.sleep(SLOW.toMillis())).threads(2);
-    assertThat(engine.events().deliver(slow)).isEqualTo(3);
+    assertThat(deliverEvents(engine, slow)).isEqualTo(3);
     assertThat(undeliveredCount()).isZero();
   }
 
@@ -78,11 +82,11 @@ class SlowEventHandlerTest {
                   }
                 })
             .threads(2);
-    engine.events().deliver(interrupting);
+    TestMaintenance.tryDeliverEvents(engine, interrupting);
     assertThat(Thread.interrupted()).as("interrupted").isTrue();
     assertThat(handled).hasValue(2);
     assertThat(undeliveredCount()).isEqualTo(2);
-    assertThat(engine.events().deliver(Delivery.to(event -> {}))).as("of a free order").isOne();
+    assertThat(deliverEvents(engine, Delivery.to(event -> {}))).as("of a free order").isOne();
   }
 
   @Test
@@ -97,29 +101,30 @@ class SlowEventHandlerTest {
               begun.countDown();
               end.await();
             });
-    var delivery = CompletableFuture.supplyAsync(() -> engine.events().deliver(blocked));
+    var delivery = CompletableFuture.supplyAsync(() -> deliverEvents(engine, blocked));
     begun.await();
     Waits.await("three events are delayed").until(() -> delayed().size() >= 3);
     assertThat(engine.events().retry(delayed().get(0))).isTrue();
-    assertThat(engine.events().deliver(blocked)).isZero();
+    assertThat(deliverEvents(engine, blocked)).isZero();
     end.countDown();
     assertThat(delivery).succeedsWithin(TIMEOUT).isEqualTo(3);
     assertThat(handled).hasValue(3);
   }
 
   @Test
-  void eventRelayCanBeClosedFromInsideHandler() {
-    var closed = new CompletableFuture<EventRelay>();
-    var relay = new CompletableFuture<EventRelay>();
-    relay.complete(
-        engine
-            .events()
-            .relay(
-                Delivery.to(
-                    event -> {
-                      relay.join().close();
-                      closed.complete(relay.join());
-                    })));
+  void maintenanceCanBeClosedFromInsideHandler() {
+    var closed = new CompletableFuture<RunningMaintenance>();
+    var running = new CompletableFuture<RunningMaintenance>();
+    MaintenanceSettings.of(engine.maintenance())
+        .eventDelivery(
+            Delivery.to(
+                event -> {
+                  running.join().close();
+                  closed.complete(running.join());
+                }));
+
+    running.complete(engine.maintenance().start(MaintenanceTask.EVENTS));
+
     assertThat(closed).succeedsWithin(Duration.ofSeconds(5));
   }
 }

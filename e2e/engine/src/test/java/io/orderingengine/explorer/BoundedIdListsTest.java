@@ -15,6 +15,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.Table;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
@@ -30,16 +31,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests that reports and the audit pass a limited number of ids to the queries of an older store.
- */
+/** Tests that reports and the audit pass a limited number of ids to the default queries. */
 @Tag("everything")
 final class BoundedIdListsTest {
   private static final Money PRICE = Money.of(10);
   private static final LocalDate DAY = LocalDate.of(2026, 3, 1);
   private static final int ORDERS = 1_010;
 
-  private static OrderingEngine engine(FixedTablesStore store) {
+  private static OrderingEngine engine(DefaultQueriesStore store) {
     Instant now = DAY.atStartOfDay(ZoneOffset.UTC).toInstant();
     return OrderingEngine.builder().store(store).clock(SettableClock.at(now)).build();
   }
@@ -60,7 +59,7 @@ final class BoundedIdListsTest {
   }
 
   /** Returns a list that receives the size of each id list in later queries. */
-  private static List<Integer> watch(FixedTablesStore store) {
+  private static List<Integer> watch(DefaultQueriesStore store) {
     List<Integer> sizes = new ArrayList<>();
     store.beforeQuery =
         arguments ->
@@ -72,7 +71,7 @@ final class BoundedIdListsTest {
 
   @Test
   void reversedOrdersAreReadInChunks() {
-    var store = new FixedTablesStore(9);
+    var store = new DefaultQueriesStore();
     try (OrderingEngine engine = engine(store)) {
       List<OrderId> orders = placeOrders(engine);
       for (OrderId order : orders) {
@@ -91,8 +90,9 @@ final class BoundedIdListsTest {
   }
 
   @Test
-  void ordersOfOlderWaiversAreReadInChunks() {
-    var store = new FixedTablesStore(6);
+  void ordersOfWaiversWithoutChangeRowsAreReadInChunks() {
+    var store = new DefaultQueriesStore();
+    store.unwritten = Table.ORDER_CHANGES;
     try (OrderingEngine engine = engine(store)) {
       for (OrderId order : placeOrders(engine)) {
         engine.orders().waive(order, Money.of(1), "waive" + order).orElseThrow();
@@ -107,7 +107,7 @@ final class BoundedIdListsTest {
 
   @Test
   void auditReadsTheOptionsOfACouponsOrdersInChunks() {
-    var store = new FixedTablesStore(11);
+    var store = new DefaultQueriesStore();
     try (OrderingEngine engine = engine(store)) {
       var shop = ShopFixtures.over(engine);
       List<ProductId> excluded = List.of(shop.product("Gift card", 10, 1).productId());

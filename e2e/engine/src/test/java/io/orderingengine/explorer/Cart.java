@@ -42,11 +42,6 @@ enum Cart {
     return this == OFTEN_CHANGED ? UNIT_PRICE - 100 : UNIT_PRICE;
   }
 
-  /** Returns whether only the current schema can store the order. */
-  boolean needsAllTables() {
-    return this == CLAIMED_COUPON || this == OFTEN_CHANGED || this == PRE_ORDER || isTaxed();
-  }
-
   /**
    * Returns whether the cart has tax rates. Only such carts get reductions and refunds of the fee.
    */

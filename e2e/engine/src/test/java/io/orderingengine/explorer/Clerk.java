@@ -189,7 +189,7 @@ final class Clerk {
 
   private void recordRefusal(long units) {
     long parcels = shop.shipments().size();
-    if (parcels > 1 && units == delivered && (isUnpaid() || isPaidByRefusal) && shop.hasSchema(9)) {
+    if (parcels > 1 && units == delivered && (isUnpaid() || isPaidByRefusal)) {
       endUnpaid(orders.returnAllUnpaid(shop.id));
       return;
     }

@@ -125,11 +125,7 @@ final class Explorer {
 
   /** Runs a sequence in a new shop. If the state is new, checks it and adds it to the frontier. */
   private void visit(Path path, int depth, List<Node> frontier) {
-    OrderingStore store = stores.get();
-    if (path.cart().needsAllTables() && store instanceof FixedTablesStore) {
-      return;
-    }
-    var shop = new SmallShop(path.cart(), store);
+    var shop = new SmallShop(path.cart(), stores.get());
     var wayOut = new WayOut(shop, Ending.WRITE_OFF);
     try (shop.engine) {
       int left = path.steps().size();

@@ -133,30 +133,24 @@ enum ShopAction {
       case REFUND_FAILS -> provider.lastRefund != null;
       case WEBHOOK_WITH_OTHER_ID ->
           provider.lastRefund != null && provider.lastRefund.refundKey() != null;
-      case SHIP_ONE -> shop.hasSchema(7) && warehouse.toPack > 1 && warehouse.canSend(1);
-      case SHIP_REST ->
-          warehouse.canSend(warehouse.toPack)
-              && (shop.hasSchema(7) || shop.order().state() != OrderState.PAYMENT_REVERSED);
+      case SHIP_ONE -> warehouse.toPack > 1 && warehouse.canSend(1);
+      case SHIP_REST -> warehouse.canSend(warehouse.toPack);
       case RETURN_ONE, LAST_PARCEL_REFUSED -> warehouse.withCustomer() > 0;
       case ALL_PARCELS_REFUSED -> warehouse.parcels.size() > 1;
       case ALL_PARCELS_LOST -> shop.clerk.hasRecordedAllParcels() && shop.clerk.isUnpaid();
-      case WAIVE_SOME, WAIVE_REST -> shop.hasSchema(9) && isDue(shop);
+      case WAIVE_SOME, WAIVE_REST -> isDue(shop);
       case RECORD_WEBHOOKS -> !provider.unrecorded.isEmpty();
       case RECORD_PARCELS -> !warehouse.unrecorded.isEmpty();
       case COUNT_FINDS_TWO_MISSING -> warehouse.shelf >= 2 && warehouse.lateCount == null;
       case ANNOUNCE_ONE, FEED_EXPECTS_ONE -> shop.cart == Cart.PRE_ORDER;
       case WITHDRAW_INCOMING, BOOK_DELIVERY, COUNT_DELIVERY -> warehouse.expected > 0;
-      case COUNT_ARRIVES -> shop.hasSchema(7) && warehouse.lateCount != null;
+      case COUNT_ARRIVES -> warehouse.lateCount != null;
       case OPEN_PAYMENT, START_BANK_DEBIT ->
-          shop.hasSchema(7) && !provider.wasOpened && provider.received == 0 && isDue(shop);
-      case APPLY_COUPON, REMOVE_COUPON -> shop.hasSchema(7);
+          !provider.wasOpened && provider.received == 0 && isDue(shop);
       case CLAIM_COUPON -> shop.cart == Cart.CLAIMED_COUPON;
       case STOP_ISSUING -> shop.cart == Cart.CLAIMED_COUPON && !shop.hasStoppedIssuing;
-      case PAY_WITH_COUPON, CHANGE_METADATA -> shop.hasSchema(10);
-      case CHANGE_CART, CHANGE_CART_EVEN_IF_PAID -> shop.hasSchema(11);
-      case VOID_LAST_SHIPMENT -> shop.hasSchema(7) && mayNotHaveLeft(shop);
-      case CORRECT_TRACKING_NUMBER -> shop.hasSchema(8) && !shop.shipments().isEmpty();
-      case WRITE_OFF -> shop.hasSchema(8);
+      case VOID_LAST_SHIPMENT -> mayNotHaveLeft(shop);
+      case CORRECT_TRACKING_NUMBER -> !shop.shipments().isEmpty();
       case CREDIT_SOME, CREDIT_ONE, CANCEL_AS_CREDIT -> shop.cart.getsExchangesAndCredit();
       case REDUCE_PRICE, REFUND_SOME_FEE, DROP_ONE_WITH_FEE, CREDIT_GOODS_AND_FEE ->
           shop.cart.isTaxed();
@@ -164,11 +158,10 @@ enum ShopAction {
           new ServiceDesk(shop).canExchange(this == EXCHANGE_DELIVERED);
       case REPLACE_UNSHIPPED, REPLACE_BROKEN ->
           new ServiceDesk(shop).canExchange(this == REPLACE_BROKEN);
-      case COLLECT_SOME, COLLECT_ALL -> shop.hasSchema(10) && isDue(shop);
-      case CREDIT_PENDING_REFUND, REFUND_REQUEST_LOST, REFUND_RESPONSE_LOST ->
-          shop.hasSchema(10) && shop.owed() > 0;
+      case COLLECT_SOME, COLLECT_ALL -> isDue(shop);
+      case CREDIT_PENDING_REFUND, REFUND_REQUEST_LOST, REFUND_RESPONSE_LOST -> shop.owed() > 0;
       case MISTYPE_AND_CORRECT, MISTYPE_AND_CORRECT_NEXT_DAY ->
-          shop.hasSchema(7) && shop.provider.unrecorded.isEmpty() && !hasSettledChargeback(shop);
+          shop.provider.unrecorded.isEmpty() && !hasSettledChargeback(shop);
       // These only begin a sweep, because no rule holds while the engine has a wrong fact.
       case MISTYPE_TRANSFER, MISTYPE_HALF_TRANSFER -> false;
       case CREDIT_TO_CARD -> shop.bill.credit > 0;

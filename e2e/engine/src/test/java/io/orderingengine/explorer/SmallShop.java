@@ -92,7 +92,6 @@ final class SmallShop {
 
   int commits;
 
-  private final int schemaVersion;
   private int ids;
 
   SmallShop(Cart cart, OrderingStore store) {
@@ -102,15 +101,15 @@ final class SmallShop {
   /** Creates a shop that makes its calls through a view of the engine. */
   SmallShop(Cart cart, OrderingStore store, UnaryOperator<OrderingEngine> view) {
     this.cart = cart;
-    schemaVersion = store instanceof FixedTablesStore old ? old.version : Integer.MAX_VALUE;
     bill = new Bill(cart);
     var builder =
         OrderingEngine.builder()
             .store(new EventSpy(store))
             .clock(clock)
             .events(true)
-            .refundHandler(provider);
-    engine = view.apply((hasSchema(7) ? builder.paymentCloser(provider) : builder).build());
+            .refundHandler(provider)
+            .paymentCloser(provider);
+    engine = view.apply(builder.build());
     orders = Rehearsal.of(Orders.class, engine.orders(), Orders::dryRun, this);
     payments = Rehearsal.of(Payments.class, engine.payments(), Payments::dryRun, this);
     clerk = new Clerk(this, orders);
@@ -174,10 +173,6 @@ final class SmallShop {
       case OFTEN_CHANGED ->
           Checkout.by(user).itemAtPrice(mug, Cart.UNITS, Money.of(cart.unitPrice()));
     };
-  }
-
-  boolean hasSchema(int version) {
-    return schemaVersion >= version;
   }
 
   /** Performs an action if it is possible, and records its facts at once. */
@@ -318,7 +313,7 @@ final class SmallShop {
             order.issuedCouponId(),
             order.expiresAt() == null ? null : order.expiresAt().isAfter(clock.instant()),
             order.items(),
-            hasSchema(10) ? orders.metadata(id) : null,
+            orders.metadata(id),
             stock(),
             orders.shipments(id).stream()
                 .map(each -> each.reference() + " " + warehouse.countedAt.isAfter(each.createdAt()))

@@ -24,8 +24,7 @@ record Step(ShopAction action, boolean isLate) {
   }
 
   boolean isPossible(SmallShop shop) {
-    // A late fact is recorded with the same calls, so older stores save that time.
-    return (!isLate || shop.hasSchema(9)) && action.isPossible(shop);
+    return action.isPossible(shop);
   }
 
   void run(SmallShop shop) {

@@ -67,9 +67,7 @@ final class WayOut {
     }
     checkGoodsAndMoney();
     new Shopkeeper(shop).checkClosedDays();
-    if (shop.hasSchema(11)) {
-      orderWithStaleSession();
-    }
+    orderWithStaleSession();
   }
 
   /**
@@ -161,7 +159,7 @@ final class WayOut {
     noteDebt();
     if (ending == Ending.WRITE_OFF) {
       releaseUnits();
-      shop.perform(shop.hasSchema(8) ? ShopAction.WRITE_OFF : ShopAction.WIN_DISPUTES);
+      shop.perform(ShopAction.WRITE_OFF);
     } else {
       collect();
     }
@@ -250,11 +248,10 @@ final class WayOut {
 
   /** Gets the coupon back as coupons.md says, because the engine refuses to remove it. */
   private void orderAgainWithoutCoupon() {
-    if (shop.hasSchema(7)) {
-      shop.require(
-          !shop.orders.removeCoupon(shop.id).isAccepted(),
-          "a coupon without a discount is never removed");
-    }
+
+    shop.require(
+        !shop.orders.removeCoupon(shop.id).isAccepted(),
+        "a coupon without a discount is never removed");
     shop.perform(ShopAction.CANCEL);
     shop.warehouse.toPack = Cart.UNITS;
     shop.warehouse.send(Cart.UNITS);
@@ -281,10 +278,8 @@ final class WayOut {
     }
     if (ending != Ending.WRITE_OFF) {
       collectInvoices();
-    } else if (shop.hasSchema(8)) {
-      writeOffInvoices();
     } else {
-      collectLateMoney();
+      writeOffInvoices();
     }
   }
 

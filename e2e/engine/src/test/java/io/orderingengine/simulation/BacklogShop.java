@@ -116,7 +116,6 @@ final class BacklogShop {
     return OrderingEngine.builder()
         .store(rows)
         .clock(time)
-        .repayments(true)
         .events(loop == Loop.EVENTS)
         .bestSellers(true);
   }

@@ -1,9 +1,7 @@
 package io.orderingengine.simulation;
 
-import static io.orderingengine.simulation.RushShop.now;
 import static io.orderingengine.simulation.RushShop.pause;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.FailingTask;
 import io.orderingengine.MaintenanceTask;
@@ -275,29 +273,11 @@ class BadItemsTest {
           calls = 0;
           assertThat(engine.maintenance().runOnce(MaintenanceTask.REFUNDS).hasMore()).isFalse();
           assertThat(calls).as("retries of known failures").isEqualTo(100);
-          if (isDamaged) {
-            assertThat(engine.payments().sendRefunds(provider, 10)).isZero();
-          }
 
           beforeCommit = changes -> {};
           engine.maintenance().start(MaintenanceTask.REFUNDS);
           pause(MINUTE);
           assertThat(provider.refunds()).hasSize(1_001);
-        });
-  }
-
-  @Test
-  void failuresCountTowardsTheLimitOfSendRefunds() {
-    run(
-        it -> it.repayments(true),
-        () -> {
-          lockRefundsOf(Stream.generate(this::payAndCancel).limit(12).toList());
-          double start = now();
-
-          assertThatThrownBy(() -> engine.payments().sendRefunds(provider, 1))
-              .isInstanceOf(StoreTimeoutException.class);
-
-          assertThat(now() - start).as("one command timeout").isBetween(9.0, 11.0);
         });
   }
 

@@ -3,10 +3,12 @@ package io.orderingengine.simulation;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.model.SerializabilityChecker;
 import io.orderingengine.contract.model.SerializabilityChecker.PlannedCall;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.simulation.SimulatedStore.SeededBug;
 import io.orderingengine.spi.EventRow;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -97,7 +99,8 @@ public final class ConcurrentClientsSimulation
     private long make(PlannedCall call) {
       long[] order = {0};
       servers.callWithRetry(
-          call, engine -> order[0] = calls.execute(call, engine, servers.history.commits));
+          call,
+          engine -> order[0] = calls.execute(call, engine, servers.store, servers.history.commits));
       return order[0];
     }
 
@@ -119,13 +122,17 @@ public final class ConcurrentClientsSimulation
 
     private void deliver() {
       servers.callWithRetry(
-          "deliver", engine -> engine.events().deliver(Delivery.to(this::handle)));
+          "deliver",
+          engine ->
+              SimulatedCluster.throwEngineFailure(
+                  TestMaintenance.tryDeliverEvents(engine, Delivery.to(this::handle)),
+                  IOException.class));
     }
 
-    private void handle(OrderingEvent event) {
+    private void handle(OrderingEvent event) throws IOException {
       DeterministicScheduler.letOthersRun();
       if (activeClients > 0 && servers.random.nextInt(20) == 0) {
-        throw new IllegalStateException("the other system is closed");
+        throw new IOException("the other system is closed");
       }
       delivered.add(event.id());
     }

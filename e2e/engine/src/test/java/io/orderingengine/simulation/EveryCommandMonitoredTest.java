@@ -22,7 +22,6 @@ import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Repayments;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.payment.PaymentEvent;
@@ -120,8 +119,7 @@ class EveryCommandMonitoredTest {
                 Balances.class,
                 Orders.class,
                 UserOrders.class,
-                Payments.class,
-                Repayments.class)
+                Payments.class)
             .flatMap(type -> Stream.of(type.getMethods()))
             .filter(
                 method ->
@@ -170,22 +168,18 @@ class EveryCommandMonitoredTest {
               .grouping(grouping)
               .executor(Runnable::run)
               .listener(this);
-      boolean isLegacy = method.getDeclaringClass() == Repayments.class;
-      boolean needsRepayments = isLegacy || method.getName().equals("reportPayment");
-      try (OrderingEngine engine = (needsRepayments ? builder.repayments(true) : builder).build()) {
+      try (OrderingEngine engine = builder.build()) {
         Object target =
-            isLegacy
-                ? engine.repayments()
-                : first(
-                    method.getDeclaringClass(),
-                    Stream.of(
-                        engine.users(),
-                        engine.catalog(),
-                        engine.coupons(),
-                        engine.balances(),
-                        engine.orders(),
-                        engine.orders().forUser(ada.id()),
-                        engine.payments()));
+            first(
+                method.getDeclaringClass(),
+                Stream.of(
+                    engine.users(),
+                    engine.catalog(),
+                    engine.coupons(),
+                    engine.balances(),
+                    engine.orders(),
+                    engine.orders().forUser(ada.id()),
+                    engine.payments()));
         beforeRequest = fault;
         Throwable wrapped = catchThrowable(() -> await(method.invoke(target, arguments())));
         return wrapped == null ? null : Objects.requireNonNullElse(wrapped.getCause(), wrapped);
@@ -209,7 +203,7 @@ class EveryCommandMonitoredTest {
       return arguments;
     }
 
-    /** Returns a value that needs the newer tables and a lookup, where its type has one. */
+    /** Returns a value that needs further tables and a lookup, where its type has one. */
     private Object argument(Class<?> type) {
       Money one = Money.of(1);
       ReturnedItem item = ReturnedItem.toStock(mug.id(), 1);

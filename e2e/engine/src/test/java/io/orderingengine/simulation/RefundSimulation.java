@@ -1,8 +1,11 @@
 package io.orderingengine.simulation;
 
+import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -15,6 +18,7 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +38,7 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
   private static final int CUSTOMERS = 3;
   private static final int SENDERS = 3;
   private static final int INCIDENTS = 8;
-  private static final int ATTEMPTS_PER_CALL = 3;
+
   private static final int COMMANDS_PER_CALL = 50;
   private static final int FINAL_ROUNDS = 20;
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
@@ -214,10 +218,16 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
               servers.history.log(
                   switch (kind) {
                     case 0 -> engine.orders().cancel(order, key);
-                    case 1 -> engine.orders().expireUnpaid(10);
+                    case 1 -> expire(engine);
                     case 2, 3, 4 -> engine.orders().refundItems(order, oneMug, key);
                     default -> engine.orders().refund(order, amount, key);
                   }));
+    }
+
+    private static int expire(OrderingEngine engine) {
+      MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.EXPIRY);
+      SimulatedCluster.throwEngineFailure(report, IOException.class);
+      return report.expiredOrders();
     }
 
     /**
@@ -272,7 +282,8 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
           engine -> {
             var handler =
                 new SimulatedRefundHandler(servers, provider, checker, mistake, isReliable);
-            engine.payments().sendRefunds(handler, ATTEMPTS_PER_CALL);
+            SimulatedCluster.throwEngineFailure(
+                TestMaintenance.trySendRefunds(engine, handler), IOException.class);
           });
     }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.simulation;
 
+import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.exception.OutcomeUnknownException;
@@ -59,7 +60,7 @@ final class SimulatedCluster {
   private record Server(ServerProcess process, OrderingEngine engine) {}
 
   SimulatedCluster(long seed, SeededBug bug) {
-    this(seed, bug, Duration.ZERO, engine -> engine.repayments(true));
+    this(seed, bug, Duration.ZERO, UnaryOperator.identity());
   }
 
   /** Creates engines whose clocks are up to {@code clockSkew} apart. */
@@ -163,6 +164,20 @@ final class SimulatedCluster {
       }
       if (server.process().isKilled() && servers.get(chosen).process() == server.process()) {
         servers.set(chosen, server());
+      }
+    }
+  }
+
+  /** Throws the first failure of a run that the application's handler has not caused. */
+  static void throwEngineFailure(MaintenanceReport report, Class<? extends Exception> ofHandler) {
+    for (MaintenanceReport.Failure failure : report.failures()) {
+      Throwable cause = failure.cause();
+      if (cause instanceof Error error) {
+        throw error;
+      } else if (!ofHandler.isInstance(cause)) {
+        throw cause instanceof RuntimeException unchecked
+            ? unchecked
+            : new IllegalStateException(cause);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.simulation;
 
+import io.orderingengine.contract.model.SerializabilityChecker;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.EventRow;
@@ -9,7 +10,7 @@ import java.util.List;
 
 /** A chronological log of everything that happened during one simulation run. */
 final class SimulationLog {
-  /** The idempotency keys of all committed commands, in commit order. */
+  /** The keys of all committed commands, in commit order. */
   final List<CommandKeyRow> commits = new ArrayList<>();
 
   /** The events that the committed commands wrote. */
@@ -22,7 +23,7 @@ final class SimulationLog {
   }
 
   void commit(Changes changes) {
-    commits.addAll(changes.inserts(Table.COMMAND_KEYS));
+    commits.addAll(SerializabilityChecker.keysOf(changes));
     events.addAll(changes.inserts(Table.EVENTS));
     Table.ALL.forEach(
         table ->

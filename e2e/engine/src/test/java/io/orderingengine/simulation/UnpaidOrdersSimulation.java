@@ -10,6 +10,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.simulation.SimulatedPaymentPages.Page;
 import io.orderingengine.simulation.SimulatedPaymentPages.State;
 import io.orderingengine.simulation.SimulatedStore.SeededBug;
@@ -72,7 +73,7 @@ public final class UnpaidOrdersSimulation implements Function<Map<String, String
               Long.parseLong(settings.get("seed")),
               SeededBug.valueOf(settings.getOrDefault("bug", SeededBug.NONE.name())),
               CLOCK_SKEW,
-              engine -> engine.repayments(true).paymentCloser(provider));
+              engine -> engine.paymentCloser(provider));
       random = servers.random;
     }
 
@@ -181,7 +182,9 @@ public final class UnpaidOrdersSimulation implements Function<Map<String, String
       Page page = provider.begin(order, id, due);
       Order opened = callWithRetry(id, engine -> engine.payments().open(order, id).orElseThrow());
       pause();
-      if (opened.awaitsPayment() && page.state == State.PAYABLE && random.nextInt(4) > 0) {
+      if (opened.status() == OrderStatus.PLACED
+          && page.state == State.PAYABLE
+          && random.nextInt(4) > 0) {
         page.state = State.PROCESSING;
         IntStream.range(0, random.nextInt(3) * 4).forEach(i -> pause());
         page.state = random.nextInt(6) == 0 ? State.CANCELLED : State.PAID;

@@ -7,10 +7,10 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.contract.support.StoredPayments;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
@@ -27,13 +27,9 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/**
- * Tests the conditions under which the engine tracks refunds. An unsent refund must never count as
- * sent.
- */
+/** Tests an engine without a refund handler. An unsent refund must never count as sent. */
 @Isolated // installs a filter on the engine's logger
-@SuppressWarnings("deprecation") // only deprecated methods can leave a refund untracked
-class RefundTrackingSettingTest {
+class RefundsWithoutHandlerTest {
   private static final Money PRICE = Money.of(1_000);
   private static final RefundHandler HANDLER = request -> "re_" + request.key();
 
@@ -56,21 +52,21 @@ class RefundTrackingSettingTest {
         .id();
   }
 
+  /** Returns a paid order of a shop that lacks the setting "refund tracking". */
   private OrderId paidWithoutTracking() {
     OrderId order = place();
-    return plain.orders().confirmPayment(order, "pi_" + order).orElseThrow().id();
+    return StoredPayments.payWithoutTracking(builder(), store, order, "pi_" + order).id();
   }
 
   private static void assertCancellationIsPending(OrderingEngine engine, OrderId order) {
-    assertThat(engine.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
-    assertThat(engine.orders().find(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
+    engine.orders().cancel(order).orElseThrow();
     assertThat(engine.payments().pendingRefunds(order))
         .extracting(PendingRefund::amount)
         .containsExactly(PRICE);
   }
 
   @Test
-  void allEnginesTrackRefundsWhenOneEngineHasHandler() {
+  void engineWithHandlerSendsTheRefundsOfAllEngines() {
     OrderId first = paidWithoutTracking();
     OrderId second = paidWithoutTracking();
 
@@ -82,36 +78,12 @@ class RefundTrackingSettingTest {
   }
 
   @Test
-  void trackingIsEnabledInExistingViewsWhenHandlerIsSetLater() {
-    OrderId order = paidWithoutTracking();
-    Orders view = plain.orders().withReason("ticket");
+  void handlerThatIsSetLaterSendsEarlierRefund() {
+    assertCancellationIsPending(plain, paidWithoutTracking());
 
     MaintenanceSettings.of(plain.maintenance()).refundHandler(HANDLER);
 
-    assertThat(view.cancel(order).orElseThrow().toReturn()).isEqualTo(Money.ZERO);
     assertThat(plain.maintenance().runOnce().orElseThrow().sentRefunds()).isOne();
-  }
-
-  @Test
-  void refundsAreNotTrackedWhenDisabledEvenWithHandler() {
-    OrderId order = paidWithoutTracking();
-
-    OrderingEngine engine = builder().repayments(false).refundHandler(HANDLER).build();
-
-    assertThat(engine.orders().cancel(order).orElseThrow().toReturn()).isEqualTo(PRICE);
-    assertThat(engine.payments().tracksRefunds()).isFalse();
-    assertThat(plain.payments().tracksRefunds()).isFalse();
-  }
-
-  @Test
-  void tracksRefundsMethodReflectsCurrentSetting() {
-    assertThat(plain.payments().tracksRefunds()).isTrue();
-    paidWithoutTracking();
-    assertThat(plain.payments().tracksRefunds()).isFalse();
-
-    var unused = builder().refundHandler(HANDLER).build();
-
-    assertThat(plain.payments().tracksRefunds()).isTrue();
   }
 
   @Test
