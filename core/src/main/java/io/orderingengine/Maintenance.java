@@ -20,6 +20,8 @@ import java.util.List;
  * <p>Without arguments, {@link #start} and {@link #runOnce} run every {@link MaintenanceTask} that
  * the engine's settings enable. If a task fails, even with an {@link Error}, the failure is logged
  * and the other tasks continue.
+ *
+ * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface Maintenance {
   /**

@@ -79,6 +79,8 @@ import java.util.function.DoubleConsumer;
  * keys with {@code place}, {@code pay} with {@code payWithCoupon}, and {@code refundItems} with
  * {@code grantRefund}. Keys are kept forever unless {@link OrderingEngineBuilder#forgetKeysAfter}
  * is set.
+ *
+ * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface OrderingEngine extends AutoCloseable {
   /** Returns a new builder. */

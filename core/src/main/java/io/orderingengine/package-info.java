@@ -27,6 +27,10 @@
  * io.orderingengine.value.Outcome}, which contains either the result or a {@link
  * io.orderingengine.value.Rejection}, such as "out of stock".
  *
+ * <p>Only the engine implements {@code OrderingEngine} and the interfaces that it returns, so any
+ * version may add methods to them. Result records and a store's rows may gain components: read them
+ * through their accessors, not with record patterns.
+ *
  * <h2>Where to start</h2>
  *
  * <ul>

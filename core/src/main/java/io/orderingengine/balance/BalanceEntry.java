@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     otherwise, or if no coupon was applied, null
  * @param createdAt when the balance changed
  * @param orderId the order that was paid or refunded, or null for other entries. Also null in
- *     entries written by older engine versions
+ *     entries that were stored before the engine recorded their order
  * @param reason the text passed to {@link Balances#withReason} for a manual change, or null
  */
 public record BalanceEntry(

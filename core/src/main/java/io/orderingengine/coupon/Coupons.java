@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A method that takes an idempotency key can also return the rejection {@link KeyReused}, which
  * takes precedence over its other rejections.
+ *
+ * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface Coupons {
   // Creating and issuing
@@ -30,9 +32,6 @@ public interface Coupons {
    * Creates a coupon that can then be issued to users.
    *
    * <p>Rejections: {@link ExternalIdTaken}, {@link ProductNotFound}.
-   *
-   * @throws UnsupportedOperationException if the coupon lists products, and a custom store lacks
-   *     the table {@code coupon_product}
    */
   Outcome<Coupon> create(NewCoupon coupon);
 
@@ -98,8 +97,7 @@ public interface Coupons {
 
   /**
    * Returns the coupons whose external id equals {@code text}, ignoring {@linkplain
-   * SearchText#foldId case and surrounding spaces}. The default implementation finds only the exact
-   * id.
+   * SearchText#foldId case and surrounding spaces}.
    *
    * @param text 1 to 255 characters, not blank
    */

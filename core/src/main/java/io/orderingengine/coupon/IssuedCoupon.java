@@ -32,8 +32,8 @@ public record IssuedCoupon(
   private static final CouponTerms UNKNOWN = new CouponTerms(Money.ZERO, 0, null, Money.ZERO);
 
   /**
-   * Creates an issued coupon. If {@code terms} is null, as in JSON written by older versions, the
-   * discount is zero.
+   * Creates an issued coupon. If {@code terms} is null, as it can be in stored JSON, the discount
+   * is zero.
    */
   public IssuedCoupon {
     terms = Objects.requireNonNullElse(terms, UNKNOWN);

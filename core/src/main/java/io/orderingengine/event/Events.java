@@ -19,6 +19,8 @@ import java.util.Optional;
  * <p>A failed event blocks only the later events of the same order, and is retried with exponential
  * backoff. After the last attempt, the event and the events that it blocks become dead letters,
  * which are kept until they are {@linkplain #retry retried} manually.
+ *
+ * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface Events {
   /**

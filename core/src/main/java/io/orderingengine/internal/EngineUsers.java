@@ -21,7 +21,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineUsers implements Users {
-  private static final int MAX_FOUND = 20;
 
   private final CommandGateway gateway;
 

@@ -20,8 +20,8 @@ import java.util.List;
  * @param deducted the part of the amount that lowered the amount due, because the order was not
  *     paid yet
  * @param lines the units that were refunded, in the sequence of the order's items. A refund of a
- *     plain amount has none. Neither has a refund from before schema version 11, or in a custom
- *     store without the table {@code refund_item}
+ *     plain amount has none. Neither has a refund from before schema version 11, or one that was
+ *     stored without the right to write {@code refund_item}
  * @param fee what is refunded of the order's fee; in a cancellation, all that is left of it
  * @param unallocated the part that belongs to no line: a plain amount, a price reduction, or an
  *     amount that was withheld earlier and that a cancellation pays out. Negative if, after a

@@ -127,7 +127,7 @@ public final class OrderDetails {
   }
 
   /**
-   * Returns the shop's internal {@linkplain Orders#reasons reasons}. Empty in a {@linkplain
+   * Returns the shop's internal {@linkplain Orders#withReason reasons}. Empty in a {@linkplain
    * UserOrders user's view}.
    */
   public List<OrderReason> reasons() {

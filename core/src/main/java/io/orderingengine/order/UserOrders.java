@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A view of {@link Orders} that is restricted to one user. A command on another user's order is
  * rejected with {@link OrderNotFound}. Thread-safe.
+ *
+ * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface UserOrders {
   // Reading orders

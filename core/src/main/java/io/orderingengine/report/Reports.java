@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * Reports on the whole shop: its totals, and the work that is open. All lists are ordered by
  * creation time. A report that meets a damaged order throws a {@link
  * io.orderingengine.exception.DamagedRowException} with its id. Thread-safe.
+ *
+ * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface Reports {
   /**
@@ -50,7 +52,6 @@ public interface Reports {
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
    * @param zone the shop's time zone, in which the days begin
    * @throws ArithmeticException if a sum overflows a {@code long}
-   * @throws UnsupportedOperationException if the database user may not read the tax tables
    */
   PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone);
 
@@ -60,16 +61,12 @@ public interface Reports {
    * the same sequence.
    *
    * @param orderIds at most {@link PageRequest#MAX_SIZE}
-   * @throws UnsupportedOperationException if the database user may not read the tax tables
    */
   Map<OrderId, Money> netTax(Collection<OrderId> orderIds);
 
   /**
    * Returns whether any order has tax rates. If none has, the {@link #taxes} only repeat the
-   * totals, and you can skip that report. Reads at most one row. The default implementation returns
-   * true.
-   *
-   * @throws UnsupportedOperationException if the database user may not read the tax tables
+   * totals, and you can skip that report. Reads at most one row.
    */
   boolean hasTaxRates();
 
@@ -137,8 +134,6 @@ public interface Reports {
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
    * @param zone the shop's time zone, in which the days begin
    * @throws ArithmeticException if a sum overflows a {@code long}
-   * @throws UnsupportedOperationException if the database user may not read the table of store
-   *     credits
    */
   PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone);
 
@@ -155,8 +150,6 @@ public interface Reports {
    * @param first the first day
    * @param last the last day, inclusive; a period has at most {@link PeriodTotals#MAX_DAYS} days
    * @param zone the shop's time zone, in which the days begin
-   * @throws UnsupportedOperationException if the database user may not read the tax tables or the
-   *     table of store credits
    */
   Stream<JournalLine> journal(LocalDate first, LocalDate last, ZoneId zone);
 

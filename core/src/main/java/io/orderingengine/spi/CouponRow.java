@@ -104,19 +104,6 @@ public record CouponRow(
   }
 
   /**
-   * Returns the earliest of the given times, minus one microsecond. The subtraction makes the
-   * stored value differ after every change of the coupon's end date, so that concurrent changes can
-   * be detected.
-   */
-  private static Instant justBeforeEarliest(Instant end, @Nullable Instant... others) {
-    Instant first = end;
-    for (Instant other : others) {
-      first = other != null && other.isBefore(first) ? other : first;
-    }
-    return first.minus(1, ChronoUnit.MICROS);
-  }
-
-  /**
    * Returns a copy with {@code earlierEnd} cleared, which indicates that the new end date has been
    * applied to all issued coupons.
    */

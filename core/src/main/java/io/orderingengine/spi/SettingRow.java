@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param createdAt when the feature was turned on
  */
 public record SettingRow(long id, String name, Instant createdAt) implements Row {
-  /** The id of the row that turns on the tracking of provider refunds. */
+  /** The id of the row that exists once the shop has recorded a payment event. */
   public static final long REFUND_TRACKING = 1;
 
   /** The id of the row that exists once the shop has a {@link RefundPartRow}. */

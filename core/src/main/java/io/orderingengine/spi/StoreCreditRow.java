@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A row of {@code store_credit}: provider money that was refunded to the balance. Its two sides are
- * stored as a manually paid refund and a top-up, so that processes of schema version 8 get the
- * right sums.
+ * stored as a manually paid refund and a top-up.
  *
  * <p>Credit that goes back to the card gets a second row with the negative amount, the same {@code
  * repaymentId}, and a withdrawal as its balance entry. The ledger entry is then marked as failed.

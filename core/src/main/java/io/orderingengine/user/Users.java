@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Registers, updates and finds users. Thread-safe. */
+/**
+ * Registers, updates and finds users. Thread-safe.
+ *
+ * <p>Only the engine implements this interface, and any version may add methods.
+ */
 public interface Users {
   /**
    * Registers a user and opens the user's balance. If a user with the same external id exists, that
@@ -67,7 +71,7 @@ public interface Users {
 
   /**
    * Returns the users whose external id equals {@code text}, ignoring {@linkplain SearchText#foldId
-   * case and surrounding spaces}. The default implementation finds only the exact id.
+   * case and surrounding spaces}.
    *
    * @param text 1 to 255 characters, not blank
    */
@@ -76,7 +80,7 @@ public interface Users {
   /**
    * Returns the users whose email address equals {@code text}, ignoring {@linkplain
    * SearchText#foldId case and surrounding spaces}, with the highest ids first. Unlike {@link
-   * #search(String, int)}, it uses an index. The default implementation filters that search.
+   * #search(String, int)}, it uses an index.
    *
    * @param text 1 to 255 characters, not blank
    * @param limit the maximum number of users, 1 to 1,000

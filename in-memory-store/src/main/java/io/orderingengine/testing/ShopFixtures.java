@@ -16,7 +16,6 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -101,18 +100,6 @@ public sealed class ShopFixtures permits TestShop {
    */
   public final Race race(int users) {
     return new Race(this, users, thrown -> Optional.empty());
-  }
-
-  private static Function<Exception, Optional<String>> bySimpleName(
-      List<Class<? extends Exception>> types) {
-    return thrown ->
-        ServiceRace.rejectionCode(thrown)
-            .or(
-                () ->
-                    types.stream()
-                        .filter(type -> type.isInstance(thrown))
-                        .findFirst()
-                        .map(Class::getSimpleName));
   }
 
   final List<User> buyers(int buyers) {

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes or clears a row's external id. The table's unique key decides between concurrent claims.
  *
- * <p>Implementations emit the event of a rename, because a process of an earlier version could not
- * read an outbox that holds a new event type.
+ * <p>Implementations emit the event of a rename.
  */
 public interface ChangeExternalId<R extends Row, T> extends ReadBackCommand<T> {
   Table<R> table();

@@ -109,13 +109,6 @@ public final class RetryPolicy {
         work);
   }
 
-  /**
-   * Runs work that retries other failures itself, and retries its lock timeouts until the deadline.
-   */
-  public static <R> R retryLockTimeouts(Deadline deadline, Supplier<R> work) {
-    return run(deadline, StoreTimeoutException.class::isInstance, false, work);
-  }
-
   public static boolean isTransient(StoreException failure) {
     return failure instanceof StoreConflictException
         || failure instanceof StoreUnavailableException;

@@ -67,7 +67,7 @@ final class ExpiryRun {
     this.run = run;
     gateway = calls.gateway();
     reader = gateway.reader();
-    this.max = reader.isJoined() ? Math.min(max, BATCH_SIZE) : max;
+    this.max = max;
   }
 
   /** Returns the number of cancelled orders. */
@@ -96,7 +96,7 @@ final class ExpiryRun {
           read(queries -> queries.expiredOrders(reader.now(), Instant.EPOCH, limit));
       int before = expired;
       process(overdue);
-      if (overdue.size() < limit || (reader.isJoined() && expired > 0)) {
+      if (overdue.size() < limit) {
         return;
       }
       fruitless += expired == before && run.setAsideCount() == skipped ? 1 : 0;
@@ -175,11 +175,7 @@ final class ExpiryRun {
     for (int done = 0; done < orders.size() && !isDone(); ) {
       List<OrderRows> batch = firstCommitBatch(orders.subList(done, orders.size()));
       done += batch.size();
-      if (reader.isJoined()) {
-        commit(batch);
-      } else {
-        run.process(batch, ExpiryRun::item, this::commit);
-      }
+      run.process(batch, ExpiryRun::item, this::commit);
     }
   }
 
@@ -211,9 +207,7 @@ final class ExpiryRun {
       expired += result.expired();
       result.broken().forEach(id -> run.fail(WorkItem.order(id), broken(id)));
     } catch (StoreTimeoutException timeout) {
-      if (!reader.isJoined()) {
-        locked = RowKeys.union(List.of(locked, reader.lockedRows(command.keys())));
-      }
+      locked = RowKeys.union(List.of(locked, reader.lockedRows(command.keys())));
       throw timeout;
     }
   }

@@ -45,9 +45,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A marker also records the schema version of its process. To stop processes of an incompatible
- * version, an upgrade deletes their markers and rejects new ones, so that their commits fail. A
- * script cannot stop version 5 without also stopping version 6, because the first release of
- * version 6 writes version 5 into its markers.
+ * version, an upgrade deletes their markers and rejects new ones, so that their commits fail.
  */
 final class CommitMarkers {
   /** A row of the {@code commit_marker} table. A marker is used by one commit at a time. */

@@ -30,10 +30,7 @@ public final class RefundMatch {
     return changedAt;
   }
 
-  /**
-   * Returns whether the refund was reported through the deprecated API, and may therefore be a
-   * chargeback.
-   */
+  /** Returns whether the refund is stored without a type, and may therefore be a chargeback. */
   public boolean isUntyped() {
     return isUntyped;
   }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A chargeback or other reversal of a payment.
  *
- * @param undoneAt when the deprecated API reported that the whole reversal failed, or null
+ * @param undoneAt when the whole reversal was undone, or null. Only stored data has such a time
  */
 public record Reversal(
     LedgerEntryId entryId,

@@ -7,15 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Matches a payment's reversals and reinstatements against untyped events: the amounts reported
- * through the deprecated {@code returned} and {@code failed} methods. Those methods do not
+ * Matches a payment's reversals and reinstatements against untyped events: stored rows that do not
  * distinguish refunds from chargebacks, so the ledger treats an untyped event as a refund until a
  * typed event with the same id arrives.
  */
 record UntypedEventMatcher(PaymentLedger ledger, ProviderPayment payment) {
   /**
-   * Returns the entry for this reversal if the deprecated API has already recorded it as a refund.
-   * If the amounts match, also reclassifies that entry as a reversal.
+   * Returns the entry for this reversal if it is already stored as an untyped event. If the amounts
+   * match, also reclassifies that entry as a reversal.
    */
   Optional<LedgerEntry> findReversal(PaymentEvent event) {
     ProviderRefund untyped = untyped(event.id()).orElse(null);
@@ -33,9 +32,9 @@ record UntypedEventMatcher(PaymentLedger ledger, ProviderPayment payment) {
   }
 
   /**
-   * Returns the ledger entry for this reinstatement if the deprecated API has already recorded it
-   * as a failed reversal. The deprecated API always undoes the whole reversal. If the reinstated
-   * amount differs from the reversed amount, this method restores the reversal and returns empty.
+   * Returns the ledger entry for this reinstatement if it is already stored as a failed reversal.
+   * Such a row always undoes the whole reversal. If the reinstated amount differs from the reversed
+   * amount, this method restores the reversal and returns empty.
    */
   Optional<LedgerEntry> findReinstatement(PaymentEvent event) {
     long amount = event.amount().amount();

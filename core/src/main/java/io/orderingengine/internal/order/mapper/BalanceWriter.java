@@ -43,7 +43,7 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
       return overflow;
     }
     if (effect instanceof Effects.StoreCredit credit) {
-      // Processes of schema version 8 get the right sums from a top-up; see StoreCreditRow.
+      // Store credit is stored as a top-up; see StoreCreditRow.
       long entry = move(amount, BalanceEntryType.TOP_UP, null, null);
       context.insert(
           Table.STORE_CREDITS,

@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
  * order that was refunded before shipping, and a chargeback that was written off. A store can leave
  * marked orders out of its indexes, so that open work costs the same at any age of the shop.
  *
- * <p>The mark is {@code open_payments = 0} instead of null. Engines on schema version 7 treat both
- * values alike and write null with every change, so they cannot leave an outdated mark. A missing
- * mark only costs time.
+ * <p>The mark is {@code open_payments = 0} instead of null. Rows from schema version 7 have no
+ * mark. A missing mark only costs time.
  */
 public final class ClosedMarkEncoding {
   private static final Long MARK = 0L;

@@ -40,7 +40,7 @@ final class FundingEncoding {
 
   /**
    * Returns {@code outside_amount}: null if the status implies the held amount. That amount must
-   * then come from the payment that paid the order, as processes of schema version 5 assume.
+   * then come from the payment that paid the order, as in the rows of schema version 5.
    */
   static @Nullable Long outsideAmount(OrderFacts order, PaymentLedger ledger) {
     long held = order.funding().held();

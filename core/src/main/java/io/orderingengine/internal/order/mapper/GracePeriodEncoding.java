@@ -9,10 +9,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /**
- * Stores an open payment's grace period in the row's {@code modifiedAt}, because stores of schema
- * version 7 have no columns for it. That time equals {@code createdAt} until the period begins, and
- * is then its start. An extension starts on a whole second, and the nth extension is stored as n
- * microseconds before it. A period that happens to begin at such a time only gets fewer extensions.
+ * Stores an open payment's grace period in the row's {@code modifiedAt}, because the table has no
+ * columns for it. That time equals {@code createdAt} until the period begins, and is then its
+ * start. An extension starts on a whole second, and the nth extension is stored as n microseconds
+ * before it. A period that happens to begin at such a time only gets fewer extensions.
  */
 public final class GracePeriodEncoding {
   private GracePeriodEncoding() {}

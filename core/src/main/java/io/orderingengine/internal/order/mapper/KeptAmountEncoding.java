@@ -9,8 +9,8 @@ import io.orderingengine.spi.OrderRow;
 
 /**
  * Stores {@code kept_amount} as the withheld money plus the value that has passed to replacements.
- * Processes of schema version 8 take exchanged units for returned ones, and would otherwise refund
- * their value.
+ * Stored orders have this form, and some of them have refunds from schema version 8, which took
+ * exchanged units for returned ones.
  */
 final class KeptAmountEncoding {
   private KeptAmountEncoding() {}

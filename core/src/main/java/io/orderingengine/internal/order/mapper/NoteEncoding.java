@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a note for an order's history, such as a new deadline, as an {@code order_change} row.
- * Older processes fail on a kind that they do not know, so a note is stored as a raise by zero of a
- * payment that does not exist, which they ignore.
+ * Stored notes have no kind of their own: each is a raise by zero of a payment that does not exist.
  */
 public final class NoteEncoding {
   private static final String PREFIX = "note: ";

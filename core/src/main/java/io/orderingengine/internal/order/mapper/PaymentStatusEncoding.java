@@ -24,8 +24,8 @@ public final class PaymentStatusEncoding {
   }
 
   /**
-   * Returns the status that an order's payment must have. A process of schema version 8 stores the
-   * status of an exchanged order as if the units were returned, which is also accepted.
+   * Returns the status that an order's payment must have. Rows from schema version 8 can have the
+   * status of an exchanged order as if its units were returned, which is also accepted.
    */
   public static PaymentStatus expected(OrderRows rows, List<Exchange> exchanges) {
     PaymentStatus ofVersion8 = OrderDecoder.decode(rows, List.of()).paymentStatus();

@@ -45,10 +45,6 @@ public record StoreCredits(List<StoreCreditRow> rows) {
         .sum();
   }
 
-  public boolean includeCancellation() {
-    return rows.stream().anyMatch(row -> row.refundId() == null && row.amount() > 0);
-  }
-
   /** Returns a ledger without the credits, which the provider knows nothing about. */
   public StoredLedger removeFrom(StoredLedger ledger) {
     return new StoredLedger(

@@ -66,7 +66,7 @@ enum ImportProblem {
   PARTLY_PAID(
       "the order is not paid yet, but a part of the money has arrived",
       "let the buyer pay the rest, or cancel it, in the old shop",
-      "the rest is still due; the engine refunds the {} after a cancellation if refund tracking is on"),
+      "the rest is still due; the engine refunds the {} after a cancellation"),
   UNDERPAID(
       "the order is marked as paid, but its payments are less than its total",
       "correct the payments",
