@@ -124,18 +124,18 @@ public final class CommandGateway {
   }
 
   public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
-    return beginAsync(command.kind(), null).submit(command);
+    return beginAsync(command.kind()).submit(command);
   }
 
   public <T> CompletionStage<Outcome<T>> submit(IdempotentCommand<T> command, String key) {
     return submit(new KeyedCommand<>(command, key));
   }
 
-  /** Starts to measure an async call, which may name an order. */
-  public AsyncCall beginAsync(String kind, @Nullable OrderId order) {
+  /** Starts to measure an async call. */
+  public AsyncCall beginAsync(String kind) {
     requireNoTransaction();
     return new AsyncCall(
-        begin(kind, order, listeners.capture()),
+        begin(kind, null, listeners.capture()),
         reader::deadline,
         executions.own(),
         executor,
