@@ -123,7 +123,8 @@ final class ConsoleReportsPageTest {
   void chargesHaveTheirOwnColumns() throws Exception {
     ProductOptionId cup = shop.mug(1_000);
     Order order =
-        shop.payByCard(Checkout.by(shop.customer("Bo", 0)).item(cup, 2, Money.of(400)), "ch_2");
+        shop.payByCard(
+            Checkout.by(shop.customer("Bo", 0)).item(cup, 2).addCharge(cup, Money.of(400)), "ch_2");
     shop.engine
         .orders()
         .refundItems(order.id(), List.of(ReturnedItem.toStock(cup, 1)))

@@ -109,7 +109,8 @@ final class ExportTotalsTest {
       Money charge = Money.of(101L * random.nextInt(2));
       Checkout cart =
           Checkout.by(console.customer("Ada", 10_000))
-              .item(mug, 2, charge)
+              .item(mug, 2)
+              .addCharge(mug, charge)
               .addFee(Money.of(300L * random.nextInt(2)))
               .fromBalance(Money.of(400L * random.nextInt(2)));
       OrderId id =
@@ -157,7 +158,6 @@ final class ExportTotalsTest {
               row.feeAmount(),
               row.balanceAmount(),
               row.otherRefunds(),
-              /* moneyVersion= */ null,
               row.outsideAmount(),
               row.isShared(),
               row.acceptedAt(),

@@ -123,9 +123,10 @@ abstract class MoneyFormFixture {
     Money amount = Money.of(500);
     String key = "pi_" + ++payments;
     OrderingEngine engine = shop.engine;
-    OrderId id = engine.balances().placeTopUp(ada, amount, key).orElseThrow().id();
+    UserId bob = shop.customer("Bob", 0);
+    OrderId id = engine.balances().placeTopUp(bob, amount, key).orElseThrow().id();
     engine.payments().record(id, PaymentEvent.received(key, amount)).orElseThrow();
-    engine.balances().payOut(ada, amount, key + "/out").orElseThrow();
+    engine.balances().payOut(bob, amount, key + "/out").orElseThrow();
     return List.of("id=" + id + "&repayment=" + engine.payments().pendingRefunds(id).get(0).id());
   }
 

@@ -24,7 +24,8 @@ final class RecentActivityTest {
 
   private void reject(long option) {
     var soldOut = new OutOfStock(ProductOptionId.of(option), 2, 1);
-    recent.commandEnded(new EndedCommand("order", soldOut, null, Duration.ZERO, Duration.ZERO, 1));
+    recent.commandEnded(
+        new EndedCommand("order", soldOut, null, Duration.ZERO, Duration.ZERO, 1, null, null));
   }
 
   @Test

@@ -114,7 +114,7 @@ final class TaxPagesTest {
 
   @Test
   void shopWithoutRatesSeesNoTax() throws Exception {
-    Order order = shop.payByCard(empty.item(mug, 1, Money.of(190)), "card");
+    Order order = shop.payByCard(empty.item(mug, 1).addCharge(mug, Money.of(190)), "card");
 
     assertThat(text(order))
         .contains("|Goods|1,000|Charges|190|Total|1,190|")
