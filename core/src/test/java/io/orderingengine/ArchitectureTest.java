@@ -176,15 +176,6 @@ class ArchitectureTest {
                   access -> access.getTarget().getFullName().matches(UNPREDICTABLE_METHODS)));
 
   @ArchTest
-  static final ArchRule onlyEngineDependsOnLegacyAdapters =
-      noClasses()
-          .that(not(resideInAPackage(ROOT + ".internal.legacy..")))
-          .and()
-          .doNotHaveFullyQualifiedName(ROOT + ".ShopEngine")
-          .should()
-          .dependOnClassesThat(resideInAPackage(ROOT + ".internal.legacy.."));
-
-  @ArchTest
   static final ArchRule apiClassesAreFinal =
       classes()
           .that(

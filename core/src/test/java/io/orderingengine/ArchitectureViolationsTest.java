@@ -81,14 +81,11 @@ class ArchitectureViolationsTest {
       commandsUseNoClockOrRandomness internal.command (Runnable) () -> java.util.Collections.shuffle(null)
       queriesCannotStartCommands internal.query ~.internal.gateway.CommandGateway.class
       queriesCannotStartCommands internal.report ~.internal.gateway.OrderGateway.class
-      onlyEngineDependsOnLegacyAdapters internal.command ~.internal.legacy.Target.class
-      onlyEngineDependsOnLegacyAdapters internal ~.internal.legacy.nested.Target.class
       apiClassesAreFinal order null
       onlyEngineDependsOnInternalPackages order ~.internal.second.Target.class
       contractTestsUseNoInternalClasses contract ~.internal.second.Target.class
       contractTestsUseNoInternalClasses contract ~.support.Require.class
       contractTestsUseNoInternalClasses contract.model ~.internal.second.Target.class
-      onlyDeprecatedSuitesMakeDeprecatedCalls contract ((~.OrderingEngine) null).repayments()
       """;
 
   private static final String ROOT = "io.orderingengine";
@@ -122,8 +119,6 @@ class ArchitectureViolationsTest {
     }
     arguments.add(write("internal.first", "Target", "null"));
     arguments.add(write("internal.second", "Target", "~.internal.first.Target.class"));
-    arguments.add(write("internal.legacy", "Target", "null"));
-    arguments.add(write("internal.legacy.nested", "Target", "null"));
     ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
     assertThat(javac.run(System.out, System.err, arguments.toArray(String[]::new))).isZero();
     violatingClasses = new ClassFileImporter().importPath(folder);

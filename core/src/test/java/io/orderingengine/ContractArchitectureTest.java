@@ -2,8 +2,6 @@ package io.orderingengine;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -24,29 +22,4 @@ class ContractArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("io.orderingengine.internal..", "io.orderingengine.support..");
-
-  /**
-   * Allows deprecated payment calls only in classes named {@code Deprecated*}. The {@code model}
-   * package is exempt, because its random sequences mix current and deprecated calls.
-   */
-  @ArchTest
-  static final ArchRule onlyDeprecatedSuitesMakeDeprecatedCalls =
-      noClasses()
-          .that()
-          .resideInAnyPackage("io.orderingengine.contract", "io.orderingengine.contract.support")
-          .and()
-          .haveNameNotMatching(".*\\.Deprecated[^.]*")
-          .should()
-          .accessTargetWhere(
-              DescribedPredicate.describe(
-                  "the target is a deprecated payment or maintenance call",
-                  ContractArchitectureTest::isDeprecatedPaymentCall));
-
-  private static boolean isDeprecatedPaymentCall(JavaAccess<?> access) {
-    return access
-            .getName()
-            .matches(
-                "confirmPayment|reportPayment|repayments|toReturn|sendRefunds|expireUnpaid|cancelUnpaid|forgetKeys")
-        && access.getTarget().isAnnotatedWith(Deprecated.class);
-  }
 }

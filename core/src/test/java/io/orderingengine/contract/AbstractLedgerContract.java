@@ -3,12 +3,12 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceReport;
-import io.orderingengine.MaintenanceSettings;
-import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.FakeProvider;
+import io.orderingengine.contract.support.StoredPayments;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
@@ -68,6 +68,12 @@ abstract class AbstractLedgerContract extends StoreContract {
     return engine.orders().refund(order, Money.of(amount)).orElseThrow();
   }
 
+  /** Grants a refund, and stores it as sent without the provider's id. */
+  final void refundWithoutAnId(long amount) {
+    refund(amount);
+    StoredPayments.sentWithoutId(engine, store, pending().get(0).id());
+  }
+
   final Order cancel() {
     return engine.orders().cancel(order).orElseThrow();
   }
@@ -95,8 +101,7 @@ abstract class AbstractLedgerContract extends StoreContract {
 
   /** Runs the refund task once, and returns the number of refunds attempted. */
   final int sendRefunds(RefundHandler handler) {
-    MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
-    MaintenanceReport report = engine.maintenance().runOnce(MaintenanceTask.REFUNDS);
+    MaintenanceReport report = TestMaintenance.trySendRefunds(engine, handler);
     assertThat(report.failures())
         .as("failures, which only the provider may cause")
         .allSatisfy(failure -> assertThat(failure.cause()).isInstanceOf(IOException.class));

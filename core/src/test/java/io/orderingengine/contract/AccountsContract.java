@@ -123,8 +123,7 @@ public abstract class AccountsContract extends AbstractInvoiceContract {
     assertThat(dry.forUser(ada).pay(order).isAccepted()).isTrue();
     assertThat(engine.payments().dryRun().writeOff(order).isAccepted()).isTrue();
     assertThatThrownBy(() -> dry.checkout(cart(ada, mug, 1))).hasMessageContaining("quote");
-    assertThatThrownBy(() -> dry.forUser(ada).payAsync(order))
-        .hasMessageContaining("without Async");
+    assertThatThrownBy(() -> dry.checkoutAsync(cart(ada, mug, 1))).hasMessageContaining("quote");
     Order returned = dry.returnAllUnpaid(order).orElseThrow();
 
     assertThat(rows()).isEqualTo(rows);

@@ -7,6 +7,7 @@ import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Refund;
@@ -122,7 +123,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
         () -> engine.orders().payFromBalance(order, Money.of(799)),
         new WrongPaymentAmount(order, due, Money.of(799)));
     Order settled = engine.orders().payFromBalance(order, due).orElseThrow();
-    assertThat(settled.awaitsShipping()).isTrue();
+    assertThat(settled.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(settled.balanceAmount()).isEqualTo(Money.of(1_000));
     assertThat(engine.orders().payFromBalance(order, due).orElseThrow()).isEqualTo(settled);
     assertThat(balance(ada)).isEqualTo(4_000);

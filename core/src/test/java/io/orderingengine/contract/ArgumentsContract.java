@@ -10,6 +10,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.user.NewUser;
@@ -48,7 +49,6 @@ public abstract class ArgumentsContract extends StoreContract {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void invalidAmountsAreRejected() {
     UserId ada = user(5);
     ProductOptionId red = option(1, 1);
@@ -61,7 +61,7 @@ public abstract class ArgumentsContract extends StoreContract {
     assertBadArgument(() -> NewProductOption.of("a", Money.of(-1), 1), "price", "-1");
     assertBadArgument(() -> engine.catalog().changePrice(red, Money.of(-7)), "price", "-7");
     assertBadArgument(() -> NewCoupon.of(Money.ZERO, 1), "discount", "0");
-    assertBadArgument(() -> cart(ada, red, 1).expectTotal(Money.of(-1)), "expectedTotal", "-1");
+    assertBadArgument(() -> cart(ada, red, 1).expectPayment(Money.of(-1)), "expectedPayment", "-1");
     assertBadArgument(() -> cart(ada, red, 1).addDiscount(Money.of(-1)), "discount", "-1");
   }
 
@@ -180,7 +180,8 @@ public abstract class ArgumentsContract extends StoreContract {
     assertBadArgument(() -> engine.payments().record(order, null), "event", "null");
     assertBadArgument(() -> PaymentEvent.received("r", null), "amount", "null");
     assertBadArgument(() -> engine.orders().cancel(order, null), "key", "null");
-    assertBadArgument(() -> engine.orders().forUser(ada).page(null), "request", "null");
+    assertBadArgument(
+        () -> engine.orders().forUser(ada).page(OrderQuery.all(), null), "request", "null");
     assertBadArgument(() -> Checkout.by(null), "userId", "null");
     assertBadArgument(() -> Checkout.by(ada).item(null, 1), "optionId", "null");
     assertBadArgument(() -> UserId.of(0), "userId", "0");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.order.Order;
@@ -14,9 +15,6 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.IssuedCouponRow;
-import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.OrderRow;
-import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
@@ -135,7 +133,7 @@ public abstract class AuditContract {
   }
 
   private BalanceHistoryRow entry(long amount, BalanceEntryType type) {
-    return new BalanceHistoryRow(id(), ada, null, amount, type, StoreContract.START);
+    return new BalanceHistoryRow(id(), ada, null, amount, type, StoreContract.START, null, null);
   }
 
   @Test
@@ -172,7 +170,7 @@ public abstract class AuditContract {
 
   @Test
   void detectsStockAdjustmentRecordWithoutStockChange() {
-    var row = new StockAdjustmentRow(id(), red, 7, StoreContract.START);
+    var row = new StockAdjustmentRow(id(), red, 7, StoreContract.START, null, null, null);
     assertDrifts(
         changes().insert(Table.STOCK_ADJUSTMENTS, row), drift("stock of option", red, 43, 50));
   }
@@ -232,7 +230,8 @@ public abstract class AuditContract {
     return changes()
         .insert(
             Table.ORDER_ITEMS,
-            new OrderItemRow(
+            ColumnValues.row(
+                Table.ORDER_ITEMS,
                 id(),
                 placed.id().value(),
                 red,
@@ -262,7 +261,8 @@ public abstract class AuditContract {
   void detectsOrderWithoutPaymentRow() {
     long id = id();
     var row =
-        new OrderRow(
+        ColumnValues.row(
+            Table.ORDERS,
             id,
             ada,
             null,
@@ -286,7 +286,9 @@ public abstract class AuditContract {
     long order = placed.id().value();
     assertDrifts(
         updateDirectly(
-            Table.PAYMENTS, placed.payment().id(), row -> row.paid("card", StoreContract.START)),
+            Table.PAYMENTS,
+            placed.payment().id(),
+            row -> row.with(PaymentStatus.PAID, StoreContract.START, StoreContract.START)),
         drift("number of correct payment statuses of order", order, 0, 1),
         drift("number of payment times of order", order, 1, 0));
   }
@@ -303,7 +305,7 @@ public abstract class AuditContract {
 
   @Test
   void detectsRefundThatIsNotIncludedInOrderAmounts() {
-    var row = new RefundRow(id(), paid.id().value(), 4, StoreContract.START);
+    var row = ColumnValues.row(Table.REFUNDS, id(), paid.id().value(), 4, StoreContract.START);
     assertDrifts(
         changes().insert(Table.REFUNDS, row), drift("refunds of order", paid.id().value(), 4, 0));
   }

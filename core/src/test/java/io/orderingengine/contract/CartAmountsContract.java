@@ -55,7 +55,8 @@ public abstract class CartAmountsContract extends StoreContract {
   void repeatedChargesDiscountsAndFeesAreSummed() {
     Checkout all =
         Checkout.by(ada)
-            .item(mug, 1, ENGRAVING)
+            .item(mug, 1)
+            .addCharge(mug, ENGRAVING)
             .addCharge(mug, TAX)
             .addDiscount(mug, Money.of(1))
             .addDiscount(mug, Money.of(2))
@@ -69,31 +70,10 @@ public abstract class CartAmountsContract extends StoreContract {
     assertThat(order.feeAmount()).isEqualTo(Money.of(300));
 
     Money most = Money.of(Long.MAX_VALUE);
-    assertBadArgument(() -> all.item(mug, 1, most), "charge", "64 bits");
+    assertBadArgument(() -> all.addCharge(mug, most), "charge", "64 bits");
     assertBadArgument(() -> all.addDiscount(mug, most), "discount", "64 bits");
     assertBadArgument(() -> all.addDiscount(most), "discount", "64 bits");
     assertBadArgument(() -> all.addFee(most), "fee", "64 bits");
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void deprecatedSetterCannotOverwriteChargeOfCartItem() {
-    Checkout engraved = Checkout.by(ada).item(mug, 1, ENGRAVING).charge(mug, TAX);
-    assertBadArgument(() -> buy(engraved), "charge", "addCharge");
-    assertBadArgument(
-        () -> engine.orders().place(engraved, "k").isAccepted(), "charge", "addCharge");
-    Order taxedFirst = buy(cart.charge(mug, TAX).item(mug, 1, ENGRAVING));
-    assertThat(taxedFirst.items().get(0).charge()).isEqualTo(Money.of(820));
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void deprecatedSettersReplaceEarlierAmounts() {
-    Money one = Money.of(1);
-    Checkout first = cart.charge(mug, TAX).discount(mug, TAX).discount(TAX).fee(TAX);
-    Order order = buy(first.charge(mug, one).discount(mug, one).discount(one).fee(one));
-    assertThat(order.totalAmount()).isEqualTo(Money.of(4_002));
-    assertThat(order.discountAmount()).isEqualTo(Money.of(2));
   }
 
   @Test
@@ -105,22 +85,16 @@ public abstract class CartAmountsContract extends StoreContract {
   }
 
   /**
-   * Older versions accepted a cart with conflicting amounts and ignored some of those amounts. They
-   * stored the idempotency key as if the cart had not contained the ignored amounts.
+   * Stored keys exist for carts whose replaced coupon and partial balance amount were ignored.
+   * Their fingerprints omit both.
    */
   @Test
-  @SuppressWarnings("deprecation")
-  void retryReturnsOriginalOrderIfOlderVersionAcceptedTheCart() {
+  void retryReturnsOriginalOrderIfStoredKeyOmitsIgnoredAmounts() {
     IssuedCouponId dropped = issued(ada, 5);
     IssuedCouponId used = issued(ada, 7);
-    Order order = engine.orders().checkout(cart.charge(mug, TAX).coupon(used), "k").orElseThrow();
-    Checkout retry =
-        Checkout.by(ada)
-            .item(mug, 1, ENGRAVING)
-            .charge(mug, TAX)
-            .coupon(dropped)
-            .coupon(used)
-            .fromBalance(Money.of(500));
+    Checkout taxed = cart.addCharge(mug, TAX);
+    Order order = engine.orders().checkout(taxed.coupon(used), "k").orElseThrow();
+    Checkout retry = taxed.coupon(dropped).coupon(used).fromBalance(Money.of(500));
     assertThat(engine.orders().checkout(retry, "k").orElseThrow()).isEqualTo(order);
   }
 

@@ -59,7 +59,17 @@ public abstract class CatalogContract extends StoreContract {
     assertThat(red)
         .isEqualTo(
             new ProductOption(
-                red.id(), mug.id(), "red", Money.of(400), 5, true, "sku-red", START, START));
+                red.id(),
+                mug.id(),
+                "red",
+                Money.of(400),
+                5,
+                true,
+                "sku-red",
+                START,
+                START,
+                null,
+                null));
     assertThat(mug.options()).extracting(ProductOption::value).containsExactly("red", "blue");
   }
 
@@ -263,13 +273,13 @@ public abstract class CatalogContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     String key = "delivery-9";
     engine.catalog().adjustStock(red, 3, key).orElseThrow();
-    engine.catalog().changePrice(red, Money.of(11), key).orElseThrow();
+
     engine.catalog().setForSale(red, false, key).orElseThrow();
     reopen();
     assertThat(engine.catalog().adjustStock(red, 3, key).orElseThrow().stock()).isEqualTo(8);
     assertThat(engine.catalog().setForSale(red, false, key).isAccepted()).isTrue();
     assertRejected(() -> engine.catalog().adjustStock(red, 4, key), new KeyReused(key));
-    assertRejected(() -> engine.catalog().changePrice(red, Money.of(12), key), new KeyReused(key));
+    assertRejected(() -> engine.catalog().setForSale(red, true, key), new KeyReused(key));
   }
 
   @Test

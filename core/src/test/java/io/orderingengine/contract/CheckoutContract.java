@@ -23,11 +23,12 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Payment;
+import io.orderingengine.order.PaymentAmountChanged;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.order.TotalChanged;
 import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.AmountOutOfRange;
@@ -45,7 +46,6 @@ import org.junit.jupiter.api.Test;
 public abstract class CheckoutContract extends StoreContract {
 
   @Test
-  @SuppressWarnings("deprecation")
   void checkoutCreatesPaidOrderAndConsumesStockBalanceAndCoupon() {
     UserId ada = user(50_000);
     ProductOptionId red = option(4_000, 5);
@@ -57,7 +57,7 @@ public abstract class CheckoutContract extends StoreContract {
             .item(blue, 1)
             .item(red, 2)
             .coupon(coupon)
-            .expectTotal(Money.of(9_000))
+            .expectPayment(Money.of(8_500))
             .externalId("web-17");
     Order order = engine.orders().checkout(cart).orElseThrow();
     reopen();
@@ -203,7 +203,6 @@ public abstract class CheckoutContract extends StoreContract {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void checkoutIsRejectedIfBalanceIsTooLowOrTotalIsInvalid() {
     UserId ada = user(100);
     ProductOptionId red = option(60, 5);
@@ -211,8 +210,8 @@ public abstract class CheckoutContract extends StoreContract {
         () -> engine.orders().checkout(cart(ada, red, 2)),
         new InsufficientBalance(ada, Money.of(120), Money.of(100)));
     assertRejected(
-        () -> engine.orders().checkout(cart(ada, red, 1).expectTotal(Money.of(59))),
-        new TotalChanged(Money.of(59), Money.of(60)));
+        () -> engine.orders().checkout(cart(ada, red, 1).expectPayment(Money.of(59))),
+        new PaymentAmountChanged(Money.of(59), Money.of(60)));
     ProductOptionId dear = option(Long.MAX_VALUE, 5);
     assertRejected(
         () -> engine.orders().checkout(cart(ada, dear, 2)),
@@ -294,16 +293,24 @@ public abstract class CheckoutContract extends StoreContract {
       clock.advance(Duration.ofSeconds(1));
       engine.orders().checkout(cart(ada, red, i + 1)).orElseThrow();
     }
-    Page<Order> newest = engine.orders().forUser(ada).page(PageRequest.newestFirst(3));
+    Page<Order> newest =
+        engine.orders().forUser(ada).page(OrderQuery.all(), PageRequest.newestFirst(3));
     assertThat(newest.items())
         .extracting(order -> order.items().get(0).quantity())
         .isEqualTo(List.of(5L, 4L, 3L));
-    Page<Order> rest = engine.orders().forUser(ada).page(newest.next().orElseThrow());
+    Page<Order> rest =
+        engine.orders().forUser(ada).page(OrderQuery.all(), newest.next().orElseThrow());
     assertThat(rest.items())
         .extracting(order -> order.items().get(0).quantity())
         .isEqualTo(List.of(2L, 1L));
     assertThat(rest.next()).isEmpty();
-    assertThat(engine.orders().forUser(user(0)).page(PageRequest.newestFirst(3)).items()).isEmpty();
+    assertThat(
+            engine
+                .orders()
+                .forUser(user(0))
+                .page(OrderQuery.all(), PageRequest.newestFirst(3))
+                .items())
+        .isEmpty();
   }
 
   @Test

@@ -445,7 +445,7 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
-  class DeprecatedCalls extends DeprecatedCallsSuite {
+  class StoredPaymentRows extends StoredPaymentsSuite {
     @Override
     protected StoreFixture newFixture() {
       return CommandContractSuite.this.newFixture();

@@ -458,7 +458,7 @@ public abstract class CommitContract extends StoreContract {
     long first = store.reserveIds(7);
     List<StockAdjustmentRow> seven =
         LongStream.range(first, first + 7)
-            .mapToObj(id -> new StockAdjustmentRow(id, red.value(), 1, START))
+            .mapToObj(id -> new StockAdjustmentRow(id, red.value(), 1, START, null, null, null))
             .toList();
     Changes.Builder added = stockChange(red, 7);
     seven.forEach(row -> added.insert(Table.STOCK_ADJUSTMENTS, row));

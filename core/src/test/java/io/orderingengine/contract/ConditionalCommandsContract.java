@@ -10,6 +10,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockChanged;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;
@@ -106,7 +107,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
     byKim.returnCoupon(order).orElseThrow();
     OrderId other = engine.orders().withReason("fraud").cancel(place(0)).orElseThrow().id();
     reopen();
-    assertThat(engine.orders().reasons(order))
+    assertThat(engine.orders().details(order).orElseThrow().reasons())
         .extracting(OrderReason::version, OrderReason::change, OrderReason::text)
         .containsExactly(
             tuple(1L, Change.PLACED, "김 <kim>"),
@@ -115,7 +116,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
             tuple(4L, Change.SHIPPED, "김 <kim>"),
             tuple(6L, Change.REFUNDED, "김 <kim>"),
             tuple(7L, Change.COUPON_RETURNED, "김 <kim>"));
-    assertThat(engine.orders().reasons(other))
+    assertThat(engine.orders().details(other).orElseThrow().reasons())
         .containsExactly(new OrderReason(2, Change.CANCELLED, "fraud", START));
     assertBadArgument(() -> engine.orders().withReason("x".repeat(256)), "reason", "255");
   }
@@ -159,7 +160,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
     engine.coupons().addQuantity(coupon, 1).orElseThrow();
     engine.catalog().limitPerCustomer(List.of(mug), 9).orElseThrow();
     List<OrderingEvent> events = Collections.synchronizedList(new ArrayList<>());
-    assertThat(engine.events().deliver(Delivery.to(events::add))).isPositive();
+    assertThat(TestMaintenance.deliverEvents(engine, Delivery.to(events::add))).isPositive();
     assertThat(events)
         .filteredOn(
             event ->

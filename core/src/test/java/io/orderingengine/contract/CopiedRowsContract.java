@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ColumnValues;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
@@ -13,6 +15,7 @@ import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.BalanceHistoryRow;
@@ -21,9 +24,7 @@ import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.PaymentRow;
-import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.Table;
@@ -60,7 +61,8 @@ public abstract class CopiedRowsContract extends StoreContract {
     }
 
     private OrderItemRow unit(OrderItemRow item) {
-      return new OrderItemRow(
+      return ColumnValues.row(
+          Table.ORDER_ITEMS,
           reserveIds(1),
           item.orderId(),
           item.productDetailId(),
@@ -127,26 +129,33 @@ public abstract class CopiedRowsContract extends StoreContract {
     Instant then = START.minus(400, ChronoUnit.DAYS);
     var user = new UserRow(id, "Ada", null, null, then, then);
     var product = new ProductRow(id, "Acme", "Mug", null, then, then);
-    var option = new ProductOptionRow(id, id, "red", 10, 5, true, null, then, then);
-    var order = new OrderRow(id, id, null, then, PAID, 10, 0, 10, null, null, 1, then, then);
+    var option =
+        ColumnValues.row(Table.PRODUCT_OPTIONS, id, id, "red", 10, 5, true, null, then, then);
+    var order =
+        ColumnValues.row(
+            Table.ORDERS, id, id, null, then, PAID, 10, 0, 10, null, null, 1, then, then);
     store.commit(
         Changes.builder()
             .insert(Table.USERS, user)
             .insert(Table.BALANCES, new BalanceRow(id, id, 90, then, then))
             .insert(Table.PRODUCTS, product)
             .insert(Table.PRODUCT_OPTIONS, option)
-            .insert(Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(id, id, 6, then))
+            .insert(
+                Table.STOCK_ADJUSTMENTS, new StockAdjustmentRow(id, id, 6, then, null, null, null))
             .insert(Table.ORDERS, order)
-            .insert(Table.ORDER_ITEMS, new OrderItemRow(id, id, id, 10, 1, 0, 0, 0, then, then))
+            .insert(
+                Table.ORDER_ITEMS,
+                ColumnValues.row(Table.ORDER_ITEMS, id, id, id, 10, 1, 0, 0, 0, then, then))
             .insert(
                 Table.PAYMENTS,
                 new PaymentRow(id, id, PaymentStatus.PAID, 10, then, null, then, then))
             .insert(
                 Table.BALANCE_HISTORIES,
-                new BalanceHistoryRow(id, id, null, -10, BalanceEntryType.USE, then, id))
+                new BalanceHistoryRow(id, id, null, -10, BalanceEntryType.USE, then, id, null))
             .insert(
                 Table.BALANCE_HISTORIES,
-                new BalanceHistoryRow(id - 1, id, null, 100, BalanceEntryType.TOP_UP, then))
+                new BalanceHistoryRow(
+                    id - 1, id, null, 100, BalanceEntryType.TOP_UP, then, null, null))
             .insert(Table.EVENTS, EventRow.about(id, EventType.ORDER_PAID, id, id, 10, 1, then))
             .build());
     assertThat(store.reserveIds(1)).as("the next id").isGreaterThan(id);
@@ -156,7 +165,8 @@ public abstract class CopiedRowsContract extends StoreContract {
     ProductOptionId red = ProductOptionId.of(id);
     Order next = engine.orders().checkout(cart(ada, red, 2)).orElseThrow();
     assertThat(next.id().value()).as("the id of the next order").isGreaterThan(id);
-    assertThat(engine.orders().forUser(ada).page(PageRequest.oldestFirst(5)).items())
+    assertThat(
+            engine.orders().forUser(ada).page(OrderQuery.all(), PageRequest.oldestFirst(5)).items())
         .extracting(Order::id)
         .containsExactly(OrderId.of(id), next.id());
     engine.orders().cancel(OrderId.of(id)).orElseThrow();
@@ -186,8 +196,8 @@ public abstract class CopiedRowsContract extends StoreContract {
               }
               delivered.add(event.type());
             });
-    engine.events().deliver(withoutUsers);
-    engine.events().deliver(withoutUsers);
+    deliverDespiteFailures(withoutUsers);
+    deliverDespiteFailures(withoutUsers);
     assertThat(delivered)
         .as("events of the product and the order")
         .containsExactlyInAnyOrder(EventType.PRODUCT_ADDED, EventType.ORDER_PAID);
@@ -196,7 +206,7 @@ public abstract class CopiedRowsContract extends StoreContract {
     assertThat(delayed.subjectId()).isEqualTo(1);
     assertThat(engine.events().retry(delayed)).isTrue();
     List<OrderingEvent> left = new ArrayList<>();
-    engine.events().deliver(Delivery.to(left::add));
+    TestMaintenance.deliverEvents(engine, Delivery.to(left::add));
     assertThat(left).extracting(OrderingEvent::type).containsExactly(EventType.USER_REGISTERED);
   }
 }

@@ -133,7 +133,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
     apply(issued(ada, 300));
 
     assertThat(store.queries().find(Table.ORDERS, order.value()))
-        .extracting(OrderRow::fromBalance)
+        .extracting(OrderRow::chosenBalanceAmount)
         .isEqualTo(700L);
   }
 

@@ -3,6 +3,7 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.IssuedCoupon;
@@ -26,6 +27,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -138,7 +140,11 @@ public abstract class CouponReturnsContract extends StoreContract {
     OrderId order = returnedOrder();
     OrderRow shipped = store.queries().find(Table.ORDERS, order.value());
     IssuedCouponRow used = store.queries().find(Table.ISSUED_COUPONS, coupon.value());
-    OrderRow cancelled = shipped.next(OrderStatus.CANCELLED, START);
+    OrderRow cancelled =
+        ColumnValues.with(
+            Table.ORDERS,
+            shipped,
+            Map.of("status", OrderStatus.CANCELLED, "version", shipped.version() + 1));
     long event = store.reserveIds(1);
     store.commit(
         Changes.builder()

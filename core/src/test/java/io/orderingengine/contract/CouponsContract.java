@@ -59,7 +59,10 @@ public abstract class CouponsContract extends StoreContract {
                 START.plusSeconds(60),
                 "launch",
                 START,
-                START));
+                START,
+                null,
+                new CouponTerms(Money.of(500), 0, null, Money.ZERO),
+                null));
     assertRejected(
         () -> engine.coupons().create(launch),
         new ExternalIdTaken("launch", "coupon", created.id().value()));

@@ -8,10 +8,12 @@ import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.CreditNoteLine;
+import io.orderingengine.order.Exchange;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
@@ -66,8 +68,8 @@ public abstract class DetailsContract extends AbstractLedgerContract {
     assertThat(details.order()).isEqualTo(current());
     assertThat(details.metadata()).isEqualTo(Map.of("city", "Leeds"));
     assertThat(details.shipments()).hasSize(1).isEqualTo(orders.shipments(order));
-    assertThat(details.exchanges()).hasSize(1).isEqualTo(orders.exchanges(order));
-    assertThat(details.reasons()).hasSize(1).isEqualTo(orders.reasons(order));
+    assertThat(details.exchanges()).map(Exchange::quantity).containsExactly(1L);
+    assertThat(details.reasons()).map(OrderReason::text).containsExactly("torn");
     assertThat(details.tax()).isEqualTo(tax.order());
     assertThat(details.creditNotes())
         .map(CreditNote::tax)

@@ -2,6 +2,7 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
@@ -36,7 +37,7 @@ public abstract class EventOutagesContract extends StoreContract {
           });
 
   private int deliver() {
-    return engine.events().deliver(Delivery.to(received::add));
+    return TestMaintenance.deliverEvents(engine, Delivery.to(received::add));
   }
 
   private List<DelayedEvents> delayed() {
@@ -50,10 +51,10 @@ public abstract class EventOutagesContract extends StoreContract {
   /** Fails every delivery until the backoff exceeds 30 seconds. */
   private void failUntilBackoffIsLong() {
     for (int i = 0; i < 6; i++) {
-      engine.events().deliver(unreachable);
+      deliverDespiteFailures(unreachable);
       clock.advance(Duration.ofSeconds(1L << i));
     }
-    engine.events().deliver(unreachable);
+    deliverDespiteFailures(unreachable);
     assertThat(delayed()).hasSize(USERS);
     assertThat(deliver()).as("events before the pause is over").isZero();
   }
@@ -92,7 +93,7 @@ public abstract class EventOutagesContract extends StoreContract {
             });
     for (int i = 0; i < 5; i++) {
       user(100);
-      engine.events().deliver(refusing);
+      deliverDespiteFailures(refusing);
     }
     assertThat(delayed()).singleElement().matches(one -> one.failures() == 1, "has failed once");
   }
@@ -100,10 +101,10 @@ public abstract class EventOutagesContract extends StoreContract {
   @Test
   void lastErrorAndEventTypeStayVisibleDuringRetry() {
     user(100);
-    engine.events().deliver(unreachable);
+    deliverDespiteFailures(unreachable);
     clock.advance(Duration.ofSeconds(1));
     Queue<DelayedEvents> seen = new ConcurrentLinkedQueue<>();
-    engine.events().deliver(Delivery.to(event -> seen.addAll(delayed())));
+    TestMaintenance.deliverEvents(engine, Delivery.to(event -> seen.addAll(delayed())));
     assertThat(seen)
         .singleElement()
         .satisfies(
@@ -117,7 +118,7 @@ public abstract class EventOutagesContract extends StoreContract {
   @Test
   void allDeadLettersCanBeRequeuedAtOnce() {
     register();
-    engine.events().deliver(unreachable.attempts(1));
+    deliverDespiteFailures(unreachable.attempts(1));
     assertThat(delayed()).hasSize(USERS).allMatch(DelayedEvents::isSetAside, "is set aside");
     assertThat(engine.events().retryAll()).isEqualTo(USERS);
     assertThat(deliver()).isEqualTo(USERS);

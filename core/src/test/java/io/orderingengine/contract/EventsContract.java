@@ -3,12 +3,15 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.RunningMaintenance;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.WaitingEvents;
@@ -45,7 +48,12 @@ public abstract class EventsContract extends StoreContract {
   private final Queue<OrderingEvent> received = new ConcurrentLinkedQueue<>();
 
   private int deliver() {
-    return engine.events().deliver(Delivery.to(received::add));
+    return TestMaintenance.deliverEvents(engine, Delivery.to(received::add));
+  }
+
+  private static RunningMaintenance startDelivery(OrderingEngine engine, Delivery delivery) {
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(delivery);
+    return engine.maintenance().start(MaintenanceTask.EVENTS);
   }
 
   private OrderId paidLater(UserId user, ProductOptionId option) {
@@ -153,8 +161,8 @@ public abstract class EventsContract extends StoreContract {
               received.add(event);
             });
 
-    assertThat(engine.events().deliver(failing)).isEqualTo(5);
-    assertThat(engine.events().deliver(failing)).isZero();
+    assertThat(deliverDespiteFailures(failing)).isEqualTo(5);
+    assertThat(deliverDespiteFailures(failing)).isZero();
 
     assertThat(typesOf(good, received))
         .containsExactly(EventType.ORDER_PLACED, EventType.ORDER_PAID);
@@ -190,13 +198,13 @@ public abstract class EventsContract extends StoreContract {
             .attempts(3);
     List<Long> pauses = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      engine.events().deliver(failing);
+      deliverDespiteFailures(failing);
       Duration pause = Duration.between(clock.instant(), delayed().get(0).retryAt());
       pauses.add(pause.toSeconds());
       clock.advance(pause);
     }
     assertThat(pauses).containsExactly(1L, 2L);
-    engine.events().deliver(failing);
+    deliverDespiteFailures(failing);
     assertThat(delayed()).singleElement().matches(DelayedEvents::isSetAside, "is set aside");
     clock.advance(Duration.ofDays(365));
     assertThat(deliver()).isZero();
@@ -210,13 +218,11 @@ public abstract class EventsContract extends StoreContract {
   @Test
   void deliveredEventsCannotBeRetried() {
     user(100);
-    engine
-        .events()
-        .deliver(
-            Delivery.to(
-                event -> {
-                  throw new IllegalStateException();
-                }));
+    deliverDespiteFailures(
+        Delivery.to(
+            event -> {
+              throw new IllegalStateException();
+            }));
     DelayedEvents delayed = delayed().get(0);
     clock.advance(Duration.ofSeconds(1));
     deliver();
@@ -247,7 +253,7 @@ public abstract class EventsContract extends StoreContract {
                 })
             .timeout(Duration.ofMillis(800));
 
-    EventRelay relay = engine.events().relay(hanging);
+    RunningMaintenance relay = startDelivery(engine, hanging);
     BackgroundCall.await("the other order's events", () -> goodEventsDelivered.getCount() == 0);
     BackgroundCall.await(
         "a failure", () -> delayed().stream().anyMatch(one -> one.failures() == 1));
@@ -271,8 +277,8 @@ public abstract class EventsContract extends StoreContract {
     OrderId order = paidLater(user(100), option(10, 5));
     OrderingEngine other = engine(new CrashBeforeDeleteStore(fixture.open()), clock);
     Queue<OrderingEvent> lost = new ConcurrentLinkedQueue<>();
-    assertThatThrownBy(() -> other.events().deliver(Delivery.to(lost::add)))
-        .isInstanceOf(CrashBeforeDeleteStore.SimulatedCrash.class);
+    assertThatThrownBy(() -> TestMaintenance.deliverEvents(other, Delivery.to(lost::add)))
+        .hasCauseInstanceOf(CrashBeforeDeleteStore.SimulatedCrash.class);
     assertThat(typesOf(order, lost)).hasSize(2);
 
     assertThat(deliver()).as("events while the other's lease lasts").isZero();
@@ -290,8 +296,8 @@ public abstract class EventsContract extends StoreContract {
     user(100);
     clock.advance(Duration.ofDays(365));
     OrderingEngine ahead = engine(new CrashBeforeDeleteStore(fixture.open()), clock);
-    assertThatThrownBy(() -> ahead.events().deliver(Delivery.to(event -> {})))
-        .isInstanceOf(CrashBeforeDeleteStore.SimulatedCrash.class);
+    assertThatThrownBy(() -> TestMaintenance.deliverEvents(ahead, Delivery.to(event -> {})))
+        .hasCauseInstanceOf(CrashBeforeDeleteStore.SimulatedCrash.class);
     clock.set(START);
     assertThat(deliver()).isEqualTo(1);
   }
@@ -314,7 +320,7 @@ public abstract class EventsContract extends StoreContract {
     List<OrderingEngine> others = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       OrderingEngine other = engine(fixture.open(), clock);
-      other.events().relay(delivery);
+      startDelivery(other, delivery);
       others.add(other);
     }
     List<List<OrderId>> orders =
@@ -341,11 +347,9 @@ public abstract class EventsContract extends StoreContract {
 
   @Test
   void deliveringEventsThrowsWhenEngineIsClosed() {
-    var events = engine.events();
     engine.close();
-    assertThatThrownBy(() -> events.relay(Delivery.to(received::add)))
+    assertThatThrownBy(() -> startDelivery(engine, Delivery.to(received::add)))
         .isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(() -> events.deliver(Delivery.to(received::add)))
-        .isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(this::deliver).isInstanceOf(IllegalStateException.class);
   }
 }

@@ -113,7 +113,7 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
     ship();
     exchange(large, medium);
     ship();
-    assertThat(engine.orders().exchanges(order))
+    assertThat(engine.orders().details(order).orElseThrow().exchanges())
         .extracting(Exchange::value)
         .containsExactly(Money.of(800), Money.of(800));
     assertThat(engine.orders().history(order).get(0).units()).isOne();

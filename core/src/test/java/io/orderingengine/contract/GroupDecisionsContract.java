@@ -207,17 +207,16 @@ public abstract class GroupDecisionsContract extends GroupContract {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void priceChangeAppliesToLaterCheckoutsInGroup() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     List<Outcome<?>> outcomes =
         runAsOneGroup(
             () -> engine().catalog().changePrice(red, Money.of(7)),
-            checkout(cart(ada, red, 1).expectTotal(Money.of(7))),
+            checkout(cart(ada, red, 1).expectPayment(Money.of(7))),
             () -> engine().catalog().changePrice(red, Money.of(8)),
-            checkout(cart(ada, red, 1).expectTotal(Money.of(8))),
-            checkout(cart(ada, red, 1).expectTotal(Money.of(10))));
+            checkout(cart(ada, red, 1).expectPayment(Money.of(8))),
+            checkout(cart(ada, red, 1).expectPayment(Money.of(10))));
     assertThat(outcomes.stream().map(Outcome::isAccepted))
         .containsExactly(true, true, true, true, false);
     assertThat(balance(ada)).isEqualTo(85);

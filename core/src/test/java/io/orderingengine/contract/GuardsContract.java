@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Checkout;
@@ -25,6 +26,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -249,7 +251,11 @@ public abstract class GuardsContract extends StoreContract {
   void secondUpdateOfSameOrderVersionFails() {
     addRows();
     OrderRow seen = currentRow(Table.ORDERS);
-    OrderRow next = seen.next(OrderStatus.PLACED, START);
+    OrderRow next =
+        ColumnValues.with(
+            Table.ORDERS,
+            seen,
+            Map.of("status", OrderStatus.PLACED, "version", seen.version() + 1));
     commit(Table.ORDERS, seen, next);
     List<Row> rows = rows();
     assertGuardFails(Table.ORDERS, seen, next, "the second update of version 1");

@@ -12,6 +12,7 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.catalog.StockOutOfRange;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
@@ -213,7 +214,7 @@ public abstract class IncomingStockContract extends StoreContract {
 
   @Test
   void historyAndEventsNameEachChange() {
-    engine.events().deliver(Delivery.to(event -> {}));
+    TestMaintenance.deliverEvents(engine, Delivery.to(event -> {}));
     clock.advance(Duration.ofSeconds(1));
     engine.catalog().withReason("order 17").adjustIncoming(lp, 2, key()).orElseThrow();
     clock.advance(Duration.ofSeconds(1));

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -41,7 +47,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
     assertThat(received("a", 300).toPay()).isEqualTo(Money.of(700));
     assertThat(received("a", 100).toPay()).isEqualTo(Money.of(700));
     Order paid = received("b", 900);
-    assertThat(paid.awaitsShipping()).isTrue();
+    assertThat(paid.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(pendingRefunds()).containsExactly("b 200");
     assertThat(received("b", 900)).isEqualTo(paid);
   }
@@ -62,7 +68,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
     reversed("dp", 1_000);
     Order reinstated = reinstated("dp", 300);
     assertThat(reinstated.toPay()).isEqualTo(Money.of(700));
-    assertThat(reinstated.awaitsShipping()).isFalse();
+    assertThat(reinstated.state()).isNotEqualTo(OrderState.AWAITING_SHIPMENT);
   }
 
   @Test
@@ -104,6 +110,12 @@ public abstract class LedgerContract extends AbstractLedgerContract {
     assertRejected(
         () -> engine.payments().record(other, PaymentEvent.received("c", Money.of(1_000))),
         new PaymentOfAnotherOrder("c", order));
+  }
+
+  @Test
+  void paymentOfUnknownOrderIsRejected() {
+    OrderId unknown = OrderId.of(Long.MAX_VALUE);
+    assertRejected(() -> TestPayments.receive(engine, unknown, "c", 1), new OrderNotFound(unknown));
   }
 
   @Test
@@ -159,7 +171,7 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   }
 
   @Test
-  void refundsAreTrackedByDefaultIfAnotherEngineTracksThem() {
+  void refundsOfAnEngineWithoutHandlerAreSentByAnother() {
     OrderId late = place(0);
     try (OrderingEngine second = anotherEngine().build()) {
       received("c", 1_000);
@@ -169,7 +181,8 @@ public abstract class LedgerContract extends AbstractLedgerContract {
       assertThat(second.orders().refund(order, Money.of(100), "refund").orElseThrow())
           .isEqualTo(refund);
       assertThat(second.orders().cancel(order, "cancel").orElseThrow()).isEqualTo(cancelled);
-      assertThat(second.orders().page(OrderStatus.CANCELLED, PageRequest.oldestFirst(9)).items())
+      OrderQuery query = OrderQuery.all().inState(OrderState.CANCELLED);
+      assertThat(second.orders().page(query, PageRequest.oldestFirst(9)).items())
           .containsExactly(cancelled);
       clock.advance(UNPAID_FOR);
       assertThat(expire(second)).isOne();
@@ -296,11 +309,11 @@ public abstract class LedgerContract extends AbstractLedgerContract {
   void cancellationDoesNotRecreateMissingPendingRefund() {
     received("c", 1_000);
     refund(300);
-    RepaymentRow sent = store.queries().repayments(order.value()).get(0);
-    store.commit(Changes.builder().update(Table.REPAYMENTS, sent, sent.failed(START)).build());
+    RepaymentRow sent = StoreInvariants.rows(store.queries(), Table.REPAYMENTS).get(0);
+    store.commit(Changes.builder().update(Table.REPAYMENTS, sent, withdrawn(sent)).build());
     cancel();
     assertThat(pendingRefunds()).containsExactly("c 700");
-    store.commit(Changes.builder().update(Table.REPAYMENTS, sent.failed(START), sent).build());
+    store.commit(Changes.builder().update(Table.REPAYMENTS, withdrawn(sent), sent).build());
   }
 
   @Test
@@ -310,16 +323,20 @@ public abstract class LedgerContract extends AbstractLedgerContract {
     reversed("dp", 100);
     long id = store.reserveIds(1);
     OrderRow row = store.queries().find(Table.ORDERS, order.value());
-    RepaymentRow extra = RepaymentRow.due(id, order.value(), "REFUND", "a", 50, START);
-    OrderRow lower = row.with(950L);
+    RepaymentRow extra = RepaymentRow.pending(id, order.value(), "REFUND", "a", 50, START, null);
+    OrderRow lower = ColumnValues.with(Table.ORDERS, row, "outside_amount", 950L);
     store.commit(
         Changes.builder().insert(Table.REPAYMENTS, extra).update(Table.ORDERS, row, lower).build());
     assertThat(engine.audit().drifts())
         .containsExactly(new Drift("pending refunds of order", order.value(), 950, 900));
     store.commit(
         Changes.builder()
-            .update(Table.REPAYMENTS, extra, extra.failed(START))
+            .update(Table.REPAYMENTS, extra, withdrawn(extra))
             .update(Table.ORDERS, lower, row)
             .build());
+  }
+
+  private static RepaymentRow withdrawn(RepaymentRow row) {
+    return ColumnValues.with(Table.REPAYMENTS, row, Map.of("done_at", START, "failed_at", START));
   }
 }

@@ -19,11 +19,11 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.PaymentAmountChanged;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TooMuchRefunded;
-import io.orderingengine.order.TotalChanged;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
@@ -100,9 +100,11 @@ public abstract class OrderMoneyContract extends StoreContract {
             .orders()
             .checkout(
                 Checkout.by(ada)
-                    .item(socks, 1, Money.of(500))
                     .item(socks, 1)
-                    .item(socks, 2, Money.of(30)))
+                    .addCharge(socks, Money.of(500))
+                    .item(socks, 1)
+                    .item(socks, 2)
+                    .addCharge(socks, Money.of(30)))
             .orElseThrow();
     assertThat(order.items())
         .singleElement()
@@ -114,7 +116,6 @@ public abstract class OrderMoneyContract extends StoreContract {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
   void discountsChargesAndFeeArePersisted() {
     OrderId id = engine.orders().place(cart(), "order").orElseThrow().id();
     reopen();
@@ -130,8 +131,8 @@ public abstract class OrderMoneyContract extends StoreContract {
         .containsExactly(Money.of(1_440), Money.of(72));
     assertThat(engine.orders().place(cart().addFee(Money.of(1)), "order").rejection())
         .containsInstanceOf(KeyReused.class);
-    assertThat(engine.orders().place(cart().expectTotal(Money.of(25_000))).rejection())
-        .contains(new TotalChanged(Money.of(25_000), Money.of(29_512)));
+    assertThat(engine.orders().place(cart().expectPayment(Money.of(25_000))).rejection())
+        .contains(new PaymentAmountChanged(Money.of(25_000), Money.of(23_412)));
   }
 
   @Test

@@ -178,10 +178,6 @@ public abstract class OrderQueryContract extends StoreContract {
     assertThat(queries.orders(ids))
         .containsExactlyInAnyOrderElementsOf(
             wanted.stream().map(id -> queries.order(id.value())).toList());
-    assertThat(queries.outsidePayments(ids))
-        .hasSize(2)
-        .isEqualTo(queries.outsidePayments(paidTwice.value()));
-    assertThat(queries.repayments(ids)).hasSize(1).isEqualTo(queries.repayments(paidTwice.value()));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.StockChanged;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponExpired;
@@ -23,6 +24,7 @@ import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
@@ -71,19 +73,21 @@ public abstract class OvertakenContract extends StoreContract {
   @Test
   void stockIsAdjustedOnceWhenTwoCallersSetSameValue() {
     ProductOptionId red = option(10, 5);
-    interleaving.beforeNextCommit(() -> engine.catalog().setStock(red, 12).orElseThrow());
-    assertThat(slow.catalog().setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
+    interleaving.beforeNextCommit(
+        () -> engine.catalog().compareAndSetStock(red, 5, 12).orElseThrow());
+    assertThat(slow.catalog().compareAndSetStock(red, 5, 12).rejection())
+        .containsInstanceOf(StockChanged.class);
     assertOneGuardFailure();
     assertThat(stock(red)).isEqualTo(12);
   }
 
-  /** The order is treated as if it had been placed after the {@code setStock} call. */
+  /** The order is treated as if it had been placed after the stock was set. */
   @Test
   void concurrentlySoldUnitsAreSubtractedFromNewlySetStock() {
     ProductOptionId red = option(10, 5);
     UserId ada = user(100);
     interleaving.beforeNextCommit(() -> engine.orders().checkout(cart(ada, red, 2)).orElseThrow());
-    slow.catalog().setStock(red, 12).orElseThrow();
+    slow.catalog().compareAndSetStock(red, 5, 12).orElseThrow();
     assertThat(stock(red)).isEqualTo(10);
   }
 
@@ -120,7 +124,8 @@ public abstract class OvertakenContract extends StoreContract {
     clock.advance(UNPAID_FOR);
     interleaving.beforeNextCommit(() -> engine.orders().acceptUnpaid(order).orElseThrow());
     assertThat(expire(slow)).as("expired orders").isZero();
-    assertThat(engine.orders().find(order).orElseThrow().awaitsShipping()).isTrue();
+    assertThat(engine.orders().find(order).orElseThrow().state())
+        .isEqualTo(OrderState.AWAITING_SHIPMENT);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -47,7 +48,7 @@ public abstract class OvertakenLookupsContract extends AbstractLedgerContract {
     assertThat(engine.payments().openPayments(order)).containsExactly("b");
   }
 
-  /** An older engine raises a refused payment without changing the order's version. */
+  /** The previous release raises a refused payment without changing the order's version. */
   @Test
   void cancellationRefundsWhatARefusedPaymentHasJustReceived() {
     received("c", 1_000);
@@ -79,7 +80,7 @@ public abstract class OvertakenLookupsContract extends AbstractLedgerContract {
       slow.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     }
 
-    assertThat(store.queries().shipmentItems(order.value()))
+    assertThat(StoreInvariants.rows(store.queries(), Table.SHIPMENT_ITEMS))
         .map(ShipmentItemRow::quantity)
         .containsExactly(1L, 1L);
     assertThat(engine.catalog().stockLevel(cup)).contains(new StockLevel(cup, 4, 0, 4, 0));

@@ -60,7 +60,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   private OrderingEngineBuilder builder(OrderingStore rows) {
-    return OrderingEngine.builder().store(rows).clock(clock).events(true).repayments(true);
+    return OrderingEngine.builder().store(rows).clock(clock).events(true);
   }
 
   private void pay(String reference, long amount) {
@@ -74,10 +74,9 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void partialPaymentIsRefundedWhenRacingWithAsyncBalancePayment() {
+  void partialPaymentIsRefundedWhenRacingWithBalancePayment() {
     interleaving.beforeNextCommit(() -> pay("a", 600));
-    Order paid =
-        slow.orders().forUser(ada).payAsync(order, "k").toCompletableFuture().join().orElseThrow();
+    Order paid = slow.orders().forUser(ada).pay(order, "k").orElseThrow();
     assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
     assertThat(due()).containsExactly("a 600");
     assertThat(slow.orders().forUser(ada).pay(order, "k").orElseThrow()).isEqualTo(paid);

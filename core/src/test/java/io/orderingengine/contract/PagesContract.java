@@ -14,7 +14,8 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
@@ -130,13 +131,13 @@ public abstract class PagesContract extends StoreContract {
       engine.orders().place(cart(user(0), option(1, 1), 1)).orElseThrow();
     }
     assertPages(
-        request -> engine.orders().forUser(ada).page(request),
+        request -> engine.orders().forUser(ada).page(OrderQuery.all(), request),
         (Order order) -> new Position(order.createdAt(), order.id().value()),
         ROWS);
   }
 
   @Test
-  void ordersFilteredByStatusArePaginated() {
+  void ordersFilteredByStateArePaginated() {
     UserId ada = user(1_000);
     ProductOptionId red = option(1, 100);
     for (int i = 0; i < 2 * ROWS; i++) {
@@ -146,17 +147,18 @@ public abstract class PagesContract extends StoreContract {
         engine.orders().cancel(order).orElseThrow();
       }
     }
-    for (OrderStatus status : List.of(OrderStatus.PLACED, OrderStatus.CANCELLED)) {
+    for (OrderState state : List.of(OrderState.AWAITING_PAYMENT, OrderState.CANCELLED)) {
+      OrderQuery query = OrderQuery.all().inState(state);
       assertPages(
-          request -> engine.orders().page(status, request),
+          request -> engine.orders().page(query, request),
           order -> new Position(order.createdAt(), order.id().value()),
           ROWS);
-      assertThat(engine.orders().page(status, PageRequest.oldestFirst(9)).items())
-          .extracting(Order::status)
-          .containsOnly(status);
+      assertThat(engine.orders().page(query, PageRequest.oldestFirst(9)).items())
+          .extracting(Order::state)
+          .containsOnly(state);
     }
-    assertThat(engine.orders().page(OrderStatus.PAID, PageRequest.oldestFirst(9)).items())
-        .isEmpty();
+    OrderQuery paid = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
+    assertThat(engine.orders().page(paid, PageRequest.oldestFirst(9)).items()).isEmpty();
   }
 
   @Test

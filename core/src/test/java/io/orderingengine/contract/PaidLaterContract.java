@@ -14,6 +14,7 @@ import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
@@ -56,14 +57,14 @@ public abstract class PaidLaterContract extends StoreContract {
     reopen();
     assertThat(find(order)).isEqualTo(accepted);
     assertThat(accepted.expiresAt()).isNull();
-    assertThat(accepted.awaitsShipping()).as("it awaits shipping").isTrue();
-    assertThat(accepted.awaitsPayment()).as("it awaits payment").isTrue();
+    assertThat(accepted.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+    assertThat(accepted.status()).isEqualTo(OrderStatus.PLACED);
     assertThat(engine.orders().acceptUnpaid(order).orElseThrow()).isEqualTo(accepted);
 
     clock.advance(Duration.ofDays(30));
     assertThat(expire(engine)).as("expired orders").isZero();
     Order shipped = engine.orders().ship(order).orElseThrow();
-    assertThat(shipped.awaitsShipping()).isFalse();
+    assertThat(shipped.state()).isNotEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(shipped.status()).isEqualTo(OrderStatus.PLACED);
     Order paid = receive(engine, order, "cash 1", 20);
     assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
@@ -223,9 +224,13 @@ public abstract class PaidLaterContract extends StoreContract {
     UserId ada = user(100);
     OrderId order = engine.orders().checkout(cart(ada, option(10, 5), 2)).orElseThrow().id();
     engine.orders().refund(order, Money.of(19)).orElseThrow();
-    assertThat(find(order).awaitsShipping()).as("after a part went back").isTrue();
+    assertThat(find(order).state())
+        .as("after a part went back")
+        .isEqualTo(OrderState.AWAITING_SHIPMENT);
     engine.orders().refund(order, Money.of(1)).orElseThrow();
-    assertThat(find(order).awaitsShipping()).as("after all went back").isFalse();
+    assertThat(find(order).state())
+        .as("after all went back")
+        .isNotEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(engine.orders().ship(order).orElseThrow().shippedAt()).isEqualTo(START);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
@@ -73,7 +74,7 @@ public abstract class PaymentCorrectionContract extends StoreContract {
 
   private List<EventType> events() {
     List<EventType> types = new CopyOnWriteArrayList<>();
-    engine.events().deliver(Delivery.to(event -> types.add(event.type())));
+    TestMaintenance.deliverEvents(engine, Delivery.to(event -> types.add(event.type())));
     return types.stream().filter(type -> type.name().startsWith("ORDER_")).toList();
   }
 

@@ -18,15 +18,14 @@ import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.order.UserOrders;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
@@ -93,24 +92,24 @@ public abstract class PaymentsContract extends StoreContract {
    * still awaits payment.
    */
   @Test
-  void paymentAndShippingFlagsReflectOrderState() {
+  void stateFollowsPaymentReturnsAndCancellation() {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Order order = engine.orders().place(cart(ada, red, 2), "cart").orElseThrow();
-    assertThat(order.awaitsPayment()).as("a placed order awaits payment").isTrue();
-    assertThat(order.awaitsShipping()).as("a placed order awaits shipping").isFalse();
+    assertThat(order.state()).isEqualTo(OrderState.AWAITING_PAYMENT);
     Order paid = engine.orders().pay(order.id()).orElseThrow();
-    assertThat(paid.awaitsPayment()).as("a paid order awaits payment").isFalse();
-    assertThat(paid.awaitsShipping()).as("a paid order awaits shipping").isTrue();
+
+    assertThat(paid.state()).as("a paid order").isEqualTo(OrderState.AWAITING_SHIPMENT);
     engine.orders().refundItems(order.id(), List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
-    assertThat(find(order).awaitsShipping()).as("a partly returned order").isTrue();
+    assertThat(find(order).state())
+        .as("a partly returned order")
+        .isEqualTo(OrderState.AWAITING_SHIPMENT);
     engine.orders().refundItems(order.id(), List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
-    assertThat(find(order).awaitsShipping()).as("a returned order").isFalse();
+    assertThat(find(order).state()).as("a returned order").isEqualTo(OrderState.REFUNDED);
     engine.orders().cancel(order.id()).orElseThrow();
     Order again = engine.orders().place(cart(ada, red, 2), "cart").orElseThrow();
     assertThat(again.id()).isEqualTo(order.id());
-    assertThat(again.awaitsPayment()).as("a cancelled order awaits payment").isFalse();
-    assertThat(again.awaitsShipping()).as("a cancelled order awaits shipping").isFalse();
+    assertThat(again.state()).isEqualTo(OrderState.CANCELLED);
   }
 
   private Order find(Order order) {
@@ -317,20 +316,6 @@ public abstract class PaymentsContract extends StoreContract {
 
   private OrderStatus status(OrderId order) {
     return engine.orders().find(order).orElseThrow().status();
-  }
-
-  @Test
-  void payingCanRunAsynchronously() {
-    UserId ada = user(100);
-    OrderId one = placed(ada, 10).id();
-    OrderId other = placed(ada, 10).id();
-    UserOrders orders = engine.orders().forUser(ada);
-    orders.payAsync(one).toCompletableFuture().join().orElseThrow();
-    Order paid = orders.payAsync(other, "k").toCompletableFuture().join().orElseThrow();
-    assertThat(orders.payAsync(other, "k").toCompletableFuture().join())
-        .isEqualTo(Outcome.accepted(paid));
-    assertThat(orders.payAsync(other).toCompletableFuture().join().isAccepted()).isFalse();
-    assertThat(balance(ada)).isEqualTo(80);
   }
 
   @Test

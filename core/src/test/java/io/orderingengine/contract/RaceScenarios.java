@@ -19,6 +19,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -576,7 +577,7 @@ final class RaceScenarios implements AutoCloseable {
   }
 
   private List<Order> orders(UserId user) {
-    return engine.orders().forUser(user).page(PageRequest.newestFirst(5)).items();
+    return engine.orders().forUser(user).page(OrderQuery.all(), PageRequest.newestFirst(5)).items();
   }
 
   private static boolean isTorn(Order order) {

@@ -8,6 +8,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
@@ -117,7 +118,7 @@ public abstract class RandomMoneyContract extends StoreContract {
     }
     Order placed = shop.orders().find(id).orElseThrow();
     long paidByCard = placed.toPay().amount();
-    if (random.nextInt(5) > 0 && placed.awaitsPayment()) {
+    if (random.nextInt(5) > 0 && placed.status() == OrderStatus.PLACED) {
       receive(shop, id, "card " + id, paidByCard);
     } else {
       paidByCard = 0;

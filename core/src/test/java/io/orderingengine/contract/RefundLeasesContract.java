@@ -6,6 +6,7 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.support.FakeProvider.Response;
+import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PaymentEvent;
@@ -14,6 +15,7 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundInProgress;
 import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.io.IOException;
@@ -58,7 +60,7 @@ public abstract class RefundLeasesContract extends AbstractLedgerContract {
     assertThat(record(second).heldFromProviders())
         .as("the refund counts once")
         .isEqualTo(Money.of(700));
-    assertThat(store.queries().repayments(order.value()))
+    assertThat(StoreInvariants.rows(store.queries(), Table.REPAYMENTS))
         .map(RepaymentRow::lastError)
         .containsExactly("also reported as " + second.id());
   }

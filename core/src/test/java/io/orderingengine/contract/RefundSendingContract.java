@@ -3,7 +3,6 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.order.Order;
@@ -259,10 +258,8 @@ public abstract class RefundSendingContract extends AbstractLedgerContract {
   }
 
   @Test
-  void untrackedRefundIsNotResentIfProviderHasAlreadyMadeIt() {
-    try (OrderingEngine old = anotherEngine().repayments(false).build()) {
-      old.orders().refund(order, Money.of(500)).orElseThrow();
-    }
+  void refundWithoutAnIdIsNotResentIfProviderHasAlreadyMadeIt() {
+    refundWithoutAnId(500);
     provider.refund("c", 300);
     provider.refund("c", 200);
     cancel();

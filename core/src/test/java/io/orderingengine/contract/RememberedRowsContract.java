@@ -93,7 +93,8 @@ public abstract class RememberedRowsContract extends StoreContract {
     try (OrderingEngine counting = cachingEngine(fixture.open())) {
       counting.orders().checkout(cart(ada, red, 1)).orElseThrow();
       engine.orders().checkout(cart(ada, red, 4)).orElseThrow();
-      assertThat(counting.catalog().setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
+      assertThat(counting.catalog().compareAndSetStock(red, 5, 12).orElseThrow().stock())
+          .isEqualTo(12);
     }
     assertThat(stock(red)).isEqualTo(12);
   }

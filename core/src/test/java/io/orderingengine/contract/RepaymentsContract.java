@@ -2,12 +2,18 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -129,5 +135,80 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
     IntStream.range(0, 20).parallel().forEach(i -> reinstated("d1", 300));
     assertThat(engine.orders().find(order).orElseThrow().toPay()).isEqualTo(Money.ZERO);
     assertThat(pendingRefunds()).isEmpty();
+  }
+
+  @Test
+  void reducedRefundGetsNewKey() {
+    received("c", 1_000);
+    cancel();
+    String key = pending().get(0).key();
+    refundInDashboard(400);
+    assertThat(pendingRefunds()).containsExactly("c 600");
+    assertThat(pending().get(0).key()).isNotEqualTo(key);
+  }
+
+  /**
+   * The second refund is created by a process with a slower clock and lower ids. The webhook must
+   * still be matched to the first refund.
+   */
+  @Test
+  void webhookIsMatchedToOldestRefundDespiteSlowClock() {
+    received("c", 1_000);
+    try (OrderingEngine other = anotherEngine().build()) {
+      other.orders().refund(order, Money.of(300)).orElseThrow();
+    }
+    String first = pending().get(0).key();
+    clock.advance(Duration.ofSeconds(-2));
+    refund(300);
+    record(PaymentEvent.refunded("c", "re_1", Money.of(300)));
+    assertThat(pending()).singleElement().extracting(PendingRefund::key).isNotEqualTo(first);
+  }
+
+  @Test
+  void laterRefundsAreReducedIfDashboardRefundOverlapsARequest() {
+    received("c", 1_000);
+    refund(300);
+    provider.beforeRequest = request -> record(provider.refund("c", 100));
+    sendRefunds();
+    assertThat(provider.refunds()).containsExactly("c 100", "c 300");
+    refund(100);
+    assertThat(pendingRefunds()).isEmpty();
+    cancel();
+    assertThat(pendingRefunds()).containsExactly("c 600");
+  }
+
+  @Test
+  @Tag("storage")
+  void eachRefundIsListedOnceUntilItIsPaid() {
+    received("c", 1_000);
+    for (int attempt = 0; attempt < 2; attempt++) {
+      engine.orders().refund(order, Money.of(412), "sorry").orElseThrow();
+      engine.orders().cancel(order, "cancel").orElseThrow();
+      received("twice", 1_000);
+    }
+    reopen();
+    PageRequest all = PageRequest.oldestFirst(100);
+    List<PendingRefund> due = engine.payments().pendingRefunds(all).items();
+    assertThat(due)
+        .map(refund -> refund.reason() + " " + refund.paymentId() + " " + refund.amount())
+        .containsExactly("REFUND c 412", "CANCELLATION c 588", "UNUSABLE_PAYMENT twice 1000");
+
+    engine.payments().recordManualRefund(due.get(0).id()).orElseThrow();
+    assertThat(engine.payments().pendingRefunds(all).items()).isEqualTo(due.subList(1, 3));
+  }
+
+  @Test
+  void partialPaymentIsRefundedOnCancellation() {
+    received("c", 600);
+    cancel();
+    assertThat(pendingRefunds()).containsExactly("c 600");
+  }
+
+  @Test
+  void latePaymentIsRefundedIfAcceptedOrderWasCancelled() {
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    cancel();
+    assertThat(received("c", 1_000).status()).isEqualTo(OrderStatus.CANCELLED);
+    assertThat(pendingRefunds()).containsExactly("c 1000");
   }
 }

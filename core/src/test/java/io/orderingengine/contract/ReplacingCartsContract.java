@@ -26,6 +26,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Quote;
@@ -97,7 +98,12 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   }
 
   private List<OrderId> liveOrders() {
-    return engine.orders().forUser(ada).page(PageRequest.oldestFirst(100)).items().stream()
+    return engine
+        .orders()
+        .forUser(ada)
+        .page(OrderQuery.all(), PageRequest.oldestFirst(100))
+        .items()
+        .stream()
         .filter(each -> each.status() != OrderStatus.CANCELLED)
         .map(Order::id)
         .toList();

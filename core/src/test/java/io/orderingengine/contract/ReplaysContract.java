@@ -68,9 +68,8 @@ public abstract class ReplaysContract extends StoreContract {
     assertOnlySecondCallIsReplayed(
         () -> catalog.addOption(product, NewProductOption.of("blue", TEN, 1), "k"));
     assertOnlySecondCallIsReplayed(() -> catalog.adjustStock(mug, 1, "k"));
-    assertOnlySecondCallIsReplayed(() -> catalog.setStock(mug, 7, "k"));
+
     assertOnlySecondCallIsReplayed(() -> catalog.setForSale(mug, true, "k"));
-    assertOnlySecondCallIsReplayed(() -> catalog.changePrice(mug, TEN, "k"));
   }
 
   @Test
@@ -100,8 +99,7 @@ public abstract class ReplaysContract extends StoreContract {
     assertOnlySecondCallIsReplayed(
         () -> orders.refundItems(order, List.of(ReturnedItem.toStock(mug, 1)), "items"));
     assertOnlySecondCallIsReplayed(() -> orders.ship(order, NewShipment.ofRest(), "k"));
-    assertOnlySecondCallIsReplayed(
-        () -> orders.forUser(ada).payAsync(own, "own").toCompletableFuture().join());
+    assertOnlySecondCallIsReplayed(() -> orders.forUser(ada).pay(own, "own"));
     assertOnlySecondCallIsReplayed(() -> orders.forUser(ada).cancel(own, "own"));
   }
 

@@ -313,7 +313,7 @@ public abstract class ReportsContract extends StoreContract {
             event -> {
               throw new IllegalStateException("closed");
             });
-    engine.events().deliver(failing.attempts(2));
+    deliverDespiteFailures(failing.attempts(2));
 
     List<DelayedEvents> dead = engine.events().delayed(ALL).items();
     assertThat(engine.reports().deadLetters(ALL).items()).isNotEmpty().isEqualTo(dead);

@@ -10,6 +10,7 @@ import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.EventRow;
@@ -26,14 +27,14 @@ public abstract class ShipmentsContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     Order paid = engine.orders().checkout(cart(ada, red, 2)).orElseThrow();
-    assertThat(paid.awaitsShipping()).isTrue();
+    assertThat(paid.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     clock.advance(Duration.ofSeconds(9));
     Order shipped = engine.orders().ship(paid.id()).orElseThrow();
     reopen();
     assertThat(engine.orders().find(paid.id())).contains(shipped);
     assertThat(engine.orders().ship(paid.id()).orElseThrow()).isEqualTo(shipped);
     assertThat(shipped.shippedAt()).isEqualTo(START.plusSeconds(9));
-    assertThat(shipped.awaitsShipping()).isFalse();
+    assertThat(shipped.state()).isNotEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(shipped.status()).isEqualTo(OrderStatus.PAID);
     assertThat(shipped.version()).isEqualTo(2);
     assertThat(StoreInvariants.rows(store.queries(), Table.EVENTS))

@@ -95,18 +95,18 @@ public abstract class StockHistoryContract extends StoreContract {
   void settingStockRecordsChangeFromOldStockInHistory() {
     ProductOptionId red = option(10, 5);
     Catalog catalog = engine.catalog();
-    assertThat(catalog.setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
-    assertThat(catalog.setStock(red, 12).orElseThrow().stock()).isEqualTo(12);
-    assertThat(catalog.setStock(red, 0, "key").orElseThrow().stock()).isZero();
+    assertThat(catalog.compareAndSetStock(red, 5, 12).orElseThrow().stock()).isEqualTo(12);
+    assertThat(catalog.compareAndSetStock(red, 12, 12).orElseThrow().stock()).isEqualTo(12);
+    assertThat(catalog.compareAndSetStock(red, 12, 0).orElseThrow().stock()).isZero();
     catalog.adjustStock(red, 3).orElseThrow();
-    assertThat(catalog.setStock(red, 0, "key").orElseThrow().stock())
-        .as("a repetition")
-        .isEqualTo(3);
     assertThat(history(red)).extracting(StockEntry::units).containsExactly(5L, 7L, -12L, 3L);
     ProductOptionId unknown = ProductOptionId.of(Long.MAX_VALUE);
-    assertRejected(() -> catalog.setStock(unknown, 1), new ProductOptionNotFound(unknown));
-    assertBadArgument(() -> catalog.setStock(red, -1), "units", "-1");
+    assertRejected(
+        () -> catalog.compareAndSetStock(unknown, 0, 1), new ProductOptionNotFound(unknown));
+    assertBadArgument(() -> catalog.compareAndSetStock(red, 3, -1), "units", "-1");
     assertBadArgument(
-        () -> catalog.setStock(red, NewProductOption.MAX_STOCK + 1), "units", "1000000000000001");
+        () -> catalog.compareAndSetStock(red, 3, NewProductOption.MAX_STOCK + 1),
+        "units",
+        "1000000000000001");
   }
 }

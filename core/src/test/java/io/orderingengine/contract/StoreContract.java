@@ -3,14 +3,16 @@ package io.orderingengine.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.orderingengine.MaintenanceSettings;
-import io.orderingengine.MaintenanceTask;
+import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.contract.support.LogOnFailureExtension;
 import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.StoredPayments;
+import io.orderingengine.contract.support.TestMaintenance;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -19,12 +21,7 @@ import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.RepaymentReason;
-import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
-import io.orderingengine.spi.OutsidePaymentRow;
-import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
@@ -36,6 +33,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -143,13 +142,12 @@ public abstract class StoreContract {
 
   /** Records the total amount that the provider has received so far for a payment. */
   static Order receive(OrderingEngine engine, OrderId order, String paymentId, long total) {
-    PaymentEvent event = PaymentEvent.received(paymentId, Money.of(total));
-    return engine.payments().record(order, event).orElseThrow();
+    return TestPayments.receive(engine, order, paymentId, total).orElseThrow();
   }
 
   /** Runs the expiry task, and returns the number of unpaid orders that it cancelled. */
   static int expire(OrderingEngine engine) {
-    return engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders();
+    return TestMaintenance.expireOrders(engine);
   }
 
   /**
@@ -157,8 +155,26 @@ public abstract class StoreContract {
    * deleted.
    */
   final int purgeKeys(Duration age) {
-    MaintenanceSettings.of(engine.maintenance()).forgetKeysAfter(age);
-    return engine.maintenance().runOnce(MaintenanceTask.KEY_PURGE).orElseThrow().purgedKeys();
+    return TestMaintenance.purgeKeys(engine, age);
+  }
+
+  /** Delivers the pending events, and returns their number. Only the handler may fail. */
+  final int deliverDespiteFailures(Delivery delivery) {
+    Set<Throwable> thrown = ConcurrentHashMap.newKeySet();
+    Delivery observed =
+        Delivery.to(
+                event -> {
+                  try {
+                    delivery.handler().handle(event);
+                  } catch (Exception failure) {
+                    thrown.add(failure);
+                    throw failure;
+                  }
+                })
+            .attempts(delivery.attempts());
+    MaintenanceReport report = TestMaintenance.tryDeliverEvents(engine, observed);
+    assertThat(report.failures()).allMatch(failure -> thrown.contains(failure.cause()));
+    return report.deliveredEvents();
   }
 
   /**
@@ -171,25 +187,12 @@ public abstract class StoreContract {
             event -> {
               throw new IllegalStateException("the other system is closed");
             });
-    assertThat(engine.events().deliver(failing)).as("delivered events").isZero();
+    assertThat(deliverDespiteFailures(failing)).as("delivered events").isZero();
   }
 
-  /**
-   * Inserts a provider payment that was refused for the order, and a pending refund of that
-   * payment. An engine with refund tracking would write the same rows.
-   */
+  /** Inserts a provider payment that was refused for the order, and its pending refund. */
   final void insertPendingRefund(OrderId order) {
-    long id = store.reserveIds(2);
-    String reason = RepaymentReason.UNUSABLE_PAYMENT.name();
-    store.commit(
-        Changes.builder()
-            .insert(
-                Table.OUTSIDE_PAYMENTS,
-                new OutsidePaymentRow(id, order.value(), "wrong", 1, true, START, START))
-            .insert(
-                Table.REPAYMENTS,
-                RepaymentRow.due(id + 1, order.value(), reason, "wrong", 1, START))
-            .build());
+    StoredPayments.refusedPayment(store, order, "wrong", 1, START);
   }
 
   /** Returns all rows of all tables that have an id column. */

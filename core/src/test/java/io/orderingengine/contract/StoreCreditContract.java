@@ -44,6 +44,17 @@ public abstract class StoreCreditContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void repeatedRefundAndCancellationAreCreditedOnce() {
+    received("c", 1_000);
+    for (int attempt = 0; attempt < 2; attempt++) {
+      asCredit().refund(order, Money.of(300), "part").orElseThrow();
+      asCredit().cancel(order, "rest").orElseThrow();
+    }
+    assertThat(pendingRefunds()).isEmpty();
+    assertThat(balance(ada)).isEqualTo(6_000);
+  }
+
+  @Test
   void replayOfACardRefundIgnoresTheCreditOfAnotherRefund() {
     received("c", 1_000);
     Refund toCard = engine.orders().refund(order, Money.of(300), "card").orElseThrow();

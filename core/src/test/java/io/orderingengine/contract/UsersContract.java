@@ -130,7 +130,7 @@ public abstract class UsersContract extends StoreContract {
   }
 
   private List<String> search(String text) {
-    return engine.users().search(text).stream().map(User::name).toList();
+    return engine.users().search(text, 20).stream().map(User::name).toList();
   }
 
   private void register(String name, @Nullable String email) {
@@ -194,7 +194,7 @@ public abstract class UsersContract extends StoreContract {
     List<String> names = List.of("Strauß", "Strauss", "Straus", "박지훈", decomposed, "박진");
     names.forEach(name -> engine.users().register(NewUser.named(name)).orElseThrow());
     Function<String, List<String>> search =
-        text -> engine.users().search(text).stream().map(User::name).toList();
+        text -> engine.users().search(text, 20).stream().map(User::name).toList();
 
     for (String text : List.of("STRAUSS", "strauß", "STRAUẞ", "uss")) {
       assertThat(search.apply(text)).as(text).containsExactlyInAnyOrder("Strauß", "Strauss");
@@ -249,7 +249,7 @@ public abstract class UsersContract extends StoreContract {
     names.forEach(name -> register(name, null));
     assertThat(names).allSatisfy(name -> assertFound(name, name));
     assertThat(search(longest.substring(1) + "x")).isEmpty();
-    assertBadArgument(() -> engine.users().search(longest + "k"), "text", "at most 255");
+    assertBadArgument(() -> engine.users().search(longest + "k", 20), "text", "at most 255");
     assertThat(search("\uD83D")).isEmpty();
   }
 
@@ -283,7 +283,7 @@ public abstract class UsersContract extends StoreContract {
         .hasSize(20)
         .startsWith("Ada 10", "Ada 21", "Ada 20")
         .endsWith("Ada 3", "Ada 2");
-    assertBadArgument(() -> engine.users().search(" "), "text", "blank");
+    assertBadArgument(() -> engine.users().search(" ", 20), "text", "blank");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
@@ -32,20 +33,15 @@ public abstract class WhoMayContract extends StoreContract {
     Order paid = engine.orders().checkout(cart(bob, red, 1)).orElseThrow();
     engine.orders().forUser(bob).cancel(paid.id(), KEY).orElseThrow();
     List<Function<OrderId, Outcome<Order>>> calls =
-        List.of(
-            eve::pay,
-            id -> eve.pay(id, KEY),
-            id -> eve.payAsync(id).toCompletableFuture().join(),
-            id -> eve.payAsync(id, KEY).toCompletableFuture().join(),
-            eve::cancel,
-            id -> eve.cancel(id, KEY));
+        List.of(eve::pay, id -> eve.pay(id, KEY), eve::cancel, id -> eve.cancel(id, KEY));
+
     OrderId nobodys = OrderId.of(store.reserveIds(1));
     for (OrderId id : List.of(unpaid.id(), paid.id(), nobodys)) {
       calls.forEach(call -> assertRejected(() -> call.apply(id), new OrderNotFound(id)));
       assertThat(eve.find(id)).isEmpty();
     }
     assertThat(eve.findByKey(KEY)).isEmpty();
-    assertThat(eve.page(PageRequest.oldestFirst(5)).items()).isEmpty();
+    assertThat(eve.page(OrderQuery.all(), PageRequest.oldestFirst(5)).items()).isEmpty();
   }
 
   @Test

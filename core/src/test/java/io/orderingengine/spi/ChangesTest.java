@@ -3,6 +3,7 @@ package io.orderingengine.spi;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.Changes.Update;
 import java.time.Instant;
@@ -13,7 +14,8 @@ class ChangesTest {
   private static final Instant LATER = EARLIER.plusSeconds(1);
 
   private static ProductOptionRow option(long id) {
-    return new ProductOptionRow(id, 1, "red", 10, 5, true, null, EARLIER, EARLIER);
+    return ColumnValues.row(
+        Table.PRODUCT_OPTIONS, id, 1, "red", 10, 5, true, null, EARLIER, EARLIER);
   }
 
   @Test
@@ -48,19 +50,40 @@ class ChangesTest {
   @Test
   void contradictoryUpdatesOfSameRowAreRejected() {
     var order =
-        new OrderRow(
-            3, 1, null, EARLIER, OrderStatus.PLACED, 5, 0, 5, null, LATER, 1, EARLIER, EARLIER);
+        ColumnValues.row(
+            Table.ORDERS,
+            3,
+            1,
+            null,
+            EARLIER,
+            OrderStatus.PLACED,
+            5,
+            0,
+            5,
+            null,
+            LATER,
+            1,
+            EARLIER,
+            EARLIER);
     Changes.Builder paid =
-        Changes.builder().update(Table.ORDERS, order, order.next(OrderStatus.PAID, EARLIER));
+        Changes.builder()
+            .update(
+                Table.ORDERS,
+                order,
+                ColumnValues.with(Table.ORDERS, order, "status", OrderStatus.PAID));
     assertThatThrownBy(
-            () -> paid.update(Table.ORDERS, order, order.next(OrderStatus.CANCELLED, EARLIER)))
+            () ->
+                paid.update(
+                    Table.ORDERS,
+                    order,
+                    ColumnValues.with(Table.ORDERS, order, "status", OrderStatus.CANCELLED)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("contradicts");
   }
 
   @Test
   void allInsertsAndUpdatesAreCopiedIntoBuilder() {
-    var adjustment = new StockAdjustmentRow(1, 2, 3, EARLIER);
+    var adjustment = new StockAdjustmentRow(1, 2, 3, EARLIER, null, null, null);
     var key = new CommandKeyRow(1, "order", "k", "", 5, EARLIER);
     ProductOptionRow row = option(2);
     Changes changes =
@@ -77,8 +100,8 @@ class ChangesTest {
 
   @Test
   void builderIsReusableAfterBuild() {
-    var first = new StockAdjustmentRow(1, 2, 3, EARLIER);
-    var second = new StockAdjustmentRow(2, 2, 4, EARLIER);
+    var first = new StockAdjustmentRow(1, 2, 3, EARLIER, null, null, null);
+    var second = new StockAdjustmentRow(2, 2, 4, EARLIER, null, null, null);
     Changes.Builder changes = Changes.builder().insert(Table.STOCK_ADJUSTMENTS, first);
     assertThat(changes.build().inserts(Table.STOCK_ADJUSTMENTS)).containsExactly(first);
     changes.insert(Table.STOCK_ADJUSTMENTS, second);
@@ -87,8 +110,8 @@ class ChangesTest {
 
   @Test
   void addingRowDoesNotModifyOriginal() {
-    var first = new StockAdjustmentRow(1, 2, 3, EARLIER);
-    var second = new StockAdjustmentRow(2, 2, 4, EARLIER);
+    var first = new StockAdjustmentRow(1, 2, 3, EARLIER, null, null, null);
+    var second = new StockAdjustmentRow(2, 2, 4, EARLIER, null, null, null);
     Changes one = Changes.none().with(Table.STOCK_ADJUSTMENTS, first);
     assertThat(one.with(Table.STOCK_ADJUSTMENTS, second).inserts(Table.STOCK_ADJUSTMENTS))
         .containsExactly(first, second);

@@ -2,6 +2,7 @@ package io.orderingengine.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.spi.Column.Kind;
 import java.io.IOException;
@@ -14,7 +15,7 @@ class TableTest {
   private static final Instant EARLIER = Instant.parse("2026-03-01T10:00:00Z");
   private static final Instant LATER = EARLIER.plusSeconds(1);
   private static final ProductOptionRow AS_READ =
-      new ProductOptionRow(7, 1, "red", 10, 5, true, null, EARLIER, EARLIER);
+      ColumnValues.row(Table.PRODUCT_OPTIONS, 7, 1, "red", 10, 5, true, null, EARLIER, EARLIER);
 
   @Test
   void tablesAreSortedByOrdinal() {
@@ -38,8 +39,8 @@ class TableTest {
   @Test
   void couponExpiryColumnIsTreatedAsMutableState() {
     assertThat(Table.ISSUED_COUPONS.columns())
-        .filteredOn(column -> column.treatment() != column.kind())
-        .extracting(column -> column + " " + column.treatment())
+        .filteredOn(column -> column.guard() != column.kind())
+        .extracting(column -> column + " " + column.guard())
         .containsExactly("expired_at STATE");
   }
 

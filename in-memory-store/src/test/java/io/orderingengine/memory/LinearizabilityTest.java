@@ -3,6 +3,7 @@ package io.orderingengine.memory;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CommandKeyRow;
@@ -82,7 +83,8 @@ class LinearizabilityTest {
     }
 
     private static ProductOptionRow option(long id, String value) {
-      return new ProductOptionRow(id, 9, value, 1, 10, true, null, Instant.EPOCH, Instant.EPOCH);
+      return ColumnValues.row(
+          Table.PRODUCT_OPTIONS, id, 9, value, 1, 10, true, null, Instant.EPOCH, Instant.EPOCH);
     }
 
     private boolean isAccepted(Changes.Builder changes) {
@@ -128,7 +130,8 @@ class LinearizabilityTest {
     public boolean topUp(@Param(name = "few") int request) {
       var key = new CommandKeyRow(USER, "top-up", "" + request, "", request, Instant.EPOCH);
       var entry =
-          new BalanceHistoryRow(request, USER, null, 1, BalanceEntryType.TOP_UP, Instant.EPOCH);
+          new BalanceHistoryRow(
+              request, USER, null, 1, BalanceEntryType.TOP_UP, Instant.EPOCH, null, null);
       return isAccepted(
           Changes.builder().insert(Table.COMMAND_KEYS, key).insert(Table.BALANCE_HISTORIES, entry));
     }

@@ -6,6 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -40,7 +41,8 @@ class MemoryPerOrderTest {
     long perOrder = (usedBytes() - before) / ORDERS;
     System.out.println("in-memory store: " + perOrder + " bytes an order of three lines");
     assertThat(perOrder).isBetween(950L, (long) InMemoryStore.BYTES_PER_ORDER);
-    assertThat(engine.orders().forUser(ada).page(PageRequest.oldestFirst(1)).items())
+    assertThat(
+            engine.orders().forUser(ada).page(OrderQuery.all(), PageRequest.oldestFirst(1)).items())
         .as("the orders are still held")
         .hasSize(1);
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Mistakes that released calls accept, and therefore only log. */
+/** Tests the warnings about likely mistakes that a call accepts. */
 @Isolated
 final class MistakeWarningsTest {
   private final Logger logger = Logger.getLogger("io.orderingengine");

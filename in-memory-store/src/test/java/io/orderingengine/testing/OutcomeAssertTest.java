@@ -108,12 +108,6 @@ final class OutcomeAssertTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void deprecatedEntryPointStillWorks() {
-    assertThat(OutcomeAssert.assertThat(accepted).value()).isEqualTo("100%d");
-  }
-
-  @Test
   void replayPrintsAsOne() {
     assertThat(List.of(accepted, replayed))
         .hasToString("[Accepted[value=100%d], Replayed[value=100%d]]");

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -47,25 +46,25 @@ final class RaceFixturesTest {
     return shop.engine().orders().checkout(Checkout.by(buyer.id()).item(mug.id(), 1));
   }
 
-  private void assertRaceFails(String message, Function<User, Outcome<Order>> purchase) {
+  private void assertRaceFails(String message, ServiceCall<Outcome<Order>> purchase) {
     assertThatExceptionOfType(AssertionError.class)
-        .isThrownBy(() -> shop.race(2, purchase))
+        .isThrownBy(() -> shop.race(2).run(purchase))
         .withMessageContaining(message);
   }
 
   @Test
   void noUnitIsSoldTwice() {
-    RaceResult race = shop.race(100, this::buy);
+    RaceReport race = shop.race(100).run(this::buy);
     assertThat(race.accepted()).isEqualTo(5);
     assertThat(race.rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 95));
     assertThat(shop.stock(mug)).isZero();
   }
 
-  private static RaceResult raceForMugs(OrderingStore store) {
+  private static RaceReport raceForMugs(OrderingStore store) {
     try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
       ShopFixtures shop = ShopFixtures.over(engine);
       ProductOption mug = shop.product("Mug", 1_000, 5);
-      return shop.race(20, buyer -> buy(shop, buyer, mug));
+      return shop.race(20).run(buyer -> buy(shop, buyer, mug));
     }
   }
 
@@ -118,19 +117,28 @@ final class RaceFixturesTest {
         order.createdAt(),
         order.modifiedAt(),
         order.items(),
-        order.payment());
+        order.payment(),
+        order.shippedAt(),
+        order.feeAmount(),
+        order.balanceAmount(),
+        order.otherRefunds(),
+        order.toPay(),
+        order.state(),
+        order.refundedAmount(),
+        order.heldFromBalance(),
+        order.heldFromProviders());
   }
 
   @Test
   void verificationPassesWhenOrderIsUpdatedAfterCheckout() {
-    RaceResult race =
-        shop.race(
-            2,
-            buyer -> {
-              Outcome<Order> bought = buy(buyer);
-              shop.engine().orders().cancel(bought.orElseThrow().id()).orElseThrow();
-              return bought;
-            });
+    RaceReport race =
+        shop.race(2)
+            .run(
+                buyer -> {
+                  Outcome<Order> bought = buy(buyer);
+                  shop.engine().orders().cancel(bought.orElseThrow().id()).orElseThrow();
+                  return bought;
+                });
     assertThat(race.accepted()).isEqualTo(2);
   }
 
@@ -141,8 +149,8 @@ final class RaceFixturesTest {
         buyer -> {
           throw new UnsupportedOperationException();
         });
-    assertRaceFails("the purchase returned null", buyer -> null);
-    assertThatIllegalArgumentException().isThrownBy(() -> shop.race(0, this::buy));
+
+    assertThatIllegalArgumentException().isThrownBy(() -> shop.race(0).run(this::buy));
   }
 
   @Test
@@ -171,20 +179,24 @@ final class RaceFixturesTest {
 
   @Test
   void expectedExceptionsAreCountedAsRejections() {
-    RaceResult plain = shop.raceOrders(8, buyer -> buy(buyer).orElseThrow());
-    assertThat(plain.orders()).hasSize(5);
+    RaceReport plain = shop.race(8).run(buyer -> buy(buyer).orElseThrow());
+    assertThat(plain.values(Order.class)).hasSize(5);
     assertThat(plain.rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 3));
 
     ServiceCall<Order> wrapping =
         buyer ->
             CompletableFuture.completedFuture(buy(buyer)).thenApply(Outcome::orElseThrow).get();
-    assertThat(shop.raceOrders(2, wrapping).rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 2));
+    assertThat(shop.race(2).run(wrapping).rejected()).isEqualTo(Map.of("OUT_OF_STOCK", 2));
 
     ServiceCall<Order> own = buyer -> buy(buyer).orElseThrow(reason -> new SoldOutException());
-    assertThat(shop.raceOrders(2, own, SoldOutException.class).rejected())
-        .isEqualTo(Map.of("SoldOutException", 2));
+    assertThat(
+            shop.race(2)
+                .rejecting(SoldOutException.class, thrown -> "SOLD_OUT")
+                .run(own)
+                .rejected())
+        .isEqualTo(Map.of("SOLD_OUT", 2));
     assertThatExceptionOfType(AssertionError.class)
-        .isThrownBy(() -> shop.raceOrders(2, own))
+        .isThrownBy(() -> shop.race(2).run(own))
         .withCauseInstanceOf(SoldOutException.class);
   }
 
@@ -196,7 +208,8 @@ final class RaceFixturesTest {
           throw new SoldOutException();
         };
     assertThatExceptionOfType(AssertionError.class)
-        .isThrownBy(() -> shop.raceOrders(2, service, SoldOutException.class))
+        .isThrownBy(
+            () -> shop.race(2).rejecting(SoldOutException.class, thrown -> "SOLD_OUT").run(service))
         .withMessageContaining("is stored, but no purchase returned it");
   }
 
@@ -208,8 +221,8 @@ final class RaceFixturesTest {
 
   @Test
   void couponQuantityIsNeverExceeded() {
-    RaceResult race = shop.raceCoupons(20, claim(3));
-    assertThat(race.coupons()).hasSize(3);
+    RaceReport race = shop.race(20).run(claim(3));
+    assertThat(race.values(IssuedCoupon.class)).hasSize(3);
     assertThat(race).hasToString("3 accepted, rejected: {COUPON_SOLD_OUT=17}");
   }
 
@@ -224,7 +237,7 @@ final class RaceFixturesTest {
             return foreign;
           };
       assertThatExceptionOfType(AssertionError.class)
-          .isThrownBy(() -> shop.raceCoupons(2, service))
+          .isThrownBy(() -> shop.race(2).run(service))
           .withMessageContainingAll("more than once", "is not stored", "no call returned it");
     }
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEvent;
@@ -15,7 +16,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.Repayment;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import java.time.Clock;
@@ -65,9 +65,9 @@ final class TestShopTest {
       Checkout cart = Checkout.by(ada.id()).item(shop.product("Mug", 4_000, 5).id(), 1);
       Order order = shop.engine().orders().place(cart).orElseThrow();
       assertThat(order.createdAt()).isEqualTo(TestShop.START);
-      assertThat(shop.engine().orders().expireUnpaid(10)).isZero();
+      assertThat(TestMaintenance.expireOrders(shop.engine())).isZero();
       shop.clock().advance(Duration.ofHours(1));
-      assertThat(shop.engine().orders().expireUnpaid(10)).isEqualTo(1);
+      assertThat(TestMaintenance.expireOrders(shop.engine())).isEqualTo(1);
       assertThat(shop.engine().orders().find(order.id()).orElseThrow().status())
           .isEqualTo(OrderStatus.CANCELLED);
     }
@@ -88,7 +88,7 @@ final class TestShopTest {
       Checkout cart = Checkout.by(shop.user("Ada", 10_000).id()).item(mug.id(), 2);
       shop.engine().orders().checkout(cart).orElseThrow();
       List<OrderingEvent> events = new CopyOnWriteArrayList<>();
-      shop.engine().events().deliver(Delivery.to(events::add));
+      TestMaintenance.deliverEvents(shop.engine(), Delivery.to(events::add));
       assertThat(events).isNotEmpty();
       assertThat(shop.engine().catalog().bestSellers(Duration.ofDays(1), 5))
           .extracting(BestSeller::units)
@@ -99,15 +99,13 @@ final class TestShopTest {
   @Test
   void customSettingsAreAppliedButCustomClockIsIgnored() {
     try (TestShop shop =
-        TestShop.open(engine -> engine.repayments(true).clock(Clock.systemUTC()))) {
+        TestShop.open(
+            engine ->
+                engine.unpaidOrdersExpireAfter(Duration.ofDays(3)).clock(Clock.systemUTC()))) {
       Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 5).id(), 1);
       Order order = shop.engine().orders().place(cart).orElseThrow();
-      assertThat(
-              shop.engine().orders().confirmPayment(order.id(), "card", Money.of(4)).isAccepted())
-          .isFalse();
-      assertThat(shop.engine().repayments().findByReference("card"))
-          .extracting(Repayment::createdAt)
-          .containsExactly(TestShop.START);
+      assertThat(order.createdAt()).isEqualTo(TestShop.START);
+      assertThat(order.expiresAt()).isEqualTo(TestShop.START.plus(Duration.ofDays(3)));
     }
   }
 
@@ -123,9 +121,9 @@ final class TestShopTest {
     try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       ShopFixtures shop = ShopFixtures.over(engine);
       ProductOption mug = shop.product("Mug", 4_000, 5);
-      RaceResult race =
-          shop.race(
-              8, buyer -> engine.orders().checkout(Checkout.by(buyer.id()).item(mug.id(), 1)));
+      RaceReport race =
+          shop.race(8)
+              .run(buyer -> engine.orders().checkout(Checkout.by(buyer.id()).item(mug.id(), 1)));
       assertThat(race).hasToString("5 accepted, rejected: {OUT_OF_STOCK=3}");
     }
   }

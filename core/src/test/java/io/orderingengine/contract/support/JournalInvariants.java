@@ -78,10 +78,7 @@ public final class JournalInvariants {
         .as("types in %s", lines)
         .noneMatch(line -> line.type() == JournalLine.Type.OTHER);
     OrderAccount account = engine.orders().account(order.id()).orElseThrow();
-    Money pending =
-        engine.payments().tracksRefunds()
-            ? sum(engine.payments().pendingRefunds(order.id()), PendingRefund::amount)
-            : Money.ZERO;
+    Money pending = sum(engine.payments().pendingRefunds(order.id()), PendingRefund::amount);
     Money held = order.heldFromBalance().plus(order.heldFromProviders());
     Money unsold = order.status() == OrderStatus.PLACED ? held.minus(account.net()) : Money.ZERO;
     assertThat(sum(lines, JournalLine::heldByOrders))

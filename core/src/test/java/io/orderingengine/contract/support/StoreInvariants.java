@@ -19,7 +19,6 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.TablePresence;
 import io.orderingengine.spi.WriteOffRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +46,9 @@ public final class StoreInvariants {
     assertRefundPartsAreMarked(store.queries());
   }
 
-  /** Without the setting, a process that lacks the table would refund a reduction again. */
+  /** The previous release relies on the setting, or it could refund a reduction again. */
   private static void assertRefundPartsAreMarked(StoreQueries queries) {
-    if (queries.presenceOf(Table.REFUND_PARTS) == TablePresence.PRESENT
-        && !queries.chunk(Table.REFUND_PARTS, 0, 1).isEmpty()) {
+    if (!queries.chunk(Table.REFUND_PARTS, 0, 1).isEmpty()) {
       assertThat(queries.find(Table.SETTINGS, SettingRow.REFUND_PARTS))
           .as("the setting of a shop with refund parts")
           .isNotNull();

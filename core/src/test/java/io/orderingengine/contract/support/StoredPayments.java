@@ -12,7 +12,6 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Table;
-import io.orderingengine.spi.TableColumn;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +82,10 @@ public final class StoredPayments {
   /** Stores the claim of an application's own job on a pending refund, which counts no attempt. */
   public static void claimed(OrderingStore store, long refundId, Instant until) {
     update(
-        store, refund(store, refundId), List.of(), Map.of("claimedUntil", until, "retryAt", until));
+        store,
+        refund(store, refundId),
+        List.of(),
+        Map.of("claimed_until", until, "retry_at", until));
   }
 
   /**
@@ -114,15 +116,10 @@ public final class StoredPayments {
 
   private static void update(
       OrderingStore store, RepaymentRow row, List<String> cleared, Map<String, Object> changed) {
-    List<TableColumn<RepaymentRow>> columns = Table.REPAYMENTS.columns();
-    Object[] values = new Object[columns.size()];
-    for (int i = 0; i < values.length; i++) {
-      String name = RepaymentRow.class.getRecordComponents()[i].getName();
-      if (!cleared.contains(name)) {
-        values[i] = changed.containsKey(name) ? changed.get(name) : columns.get(i).get(row);
-      }
+    RepaymentRow next = ColumnValues.with(Table.REPAYMENTS, row, changed);
+    for (String column : cleared) {
+      next = ColumnValues.with(Table.REPAYMENTS, next, column, null);
     }
-    store.commit(
-        Changes.builder().update(Table.REPAYMENTS, row, Table.REPAYMENTS.row(values)).build());
+    store.commit(Changes.builder().update(Table.REPAYMENTS, row, next).build());
   }
 }

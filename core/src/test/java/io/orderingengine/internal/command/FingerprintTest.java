@@ -28,7 +28,6 @@ class FingerprintTest {
   private static final Checkout CART = Checkout.by(UserId.of(7)).item(ONE, 2);
 
   @Test
-  @SuppressWarnings("deprecation")
   void differentArgumentsHaveDifferentDigests() {
     List<IdempotentCommand<?>> commands =
         List.of(
@@ -37,7 +36,7 @@ class FingerprintTest {
             order(CART.item(ONE, 1), null),
             order(CART.item(TWO, 1), null),
             order(CART.coupon(IssuedCouponId.of(3)), null),
-            order(CART.expectTotal(Money.of(3)), null),
+            order(CART.expectPayment(Money.of(3)), null),
             order(CART.externalId("3"), null),
             new RegisterUser(NewUser.named("a").email("b")),
             new RegisterUser(NewUser.named("a").externalId("b")),

@@ -2,9 +2,9 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.StoredPayments;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.Repayments;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.ConflictingPaymentEvent;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
@@ -13,31 +13,35 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests chargebacks that arrive both through the deprecated methods and as typed events. */
-abstract class DeprecatedChargebacksContract extends AbstractLedgerContract {
+/** Tests stored events without a type, each of which may be a refund or a chargeback. */
+abstract class UntypedEventsContract extends AbstractLedgerContract {
   @BeforeEach
   void pay() {
     received("c", 1_000);
   }
 
-  private void deprecated(Consumer<Repayments> call) {
-    try (OrderingEngine old = anotherEngine().repayments(true).build()) {
-      call.accept(old.repayments());
-    }
+  private Order untyped(PaymentEvent event) {
+    return StoredPayments.untypedEvent(engine, store, order, event);
   }
 
+  /** Stores that money has left the shop, although no refund was owed. */
   private void returned(long amount) {
-    deprecated(old -> old.returned("c", "dp", Money.of(amount)).orElseThrow());
+    untyped(PaymentEvent.reversed("c", "dp", Money.of(amount)));
   }
 
+  /** Stores that money has left the shop, and was taken for a refund that the shop had granted. */
+  private void returnedAsRefund(long amount) {
+    untyped(PaymentEvent.refunded("c", "dp", Money.of(amount)));
+  }
+
+  /** Stores that the money has come back to the shop. */
   private void failed(long amount) {
-    deprecated(old -> old.failed("c", "dp", Money.of(amount)).orElseThrow());
+    untyped(PaymentEvent.refundFailed("c", "dp", Money.of(amount)));
   }
 
   private List<String> events() {
@@ -87,6 +91,8 @@ abstract class DeprecatedChargebacksContract extends AbstractLedgerContract {
     failed(100);
     reversed("dp", 300);
     assertThat(amountDue()).isEqualTo(200);
+    reinstated("dp", 100);
+    assertThat(amountDue()).isEqualTo(200);
     assertThat(events()).containsExactlyInAnyOrder("REVERSED 300", "REINSTATED 100");
   }
 
@@ -94,7 +100,7 @@ abstract class DeprecatedChargebacksContract extends AbstractLedgerContract {
   void chargebackThatWasMistakenForEarlierRefundBecomesDue() {
     refundWithoutAnId(300);
     record(PaymentEvent.refunded("c", "re_1", Money.of(100)));
-    returned(200);
+    returnedAsRefund(200);
     assertThat(amountDue()).isZero();
     reversed("dp", 200);
     assertThat(amountDue()).isEqualTo(200);
@@ -108,25 +114,35 @@ abstract class DeprecatedChargebacksContract extends AbstractLedgerContract {
   }
 
   @Test
-  void amountIsNotMatchedToASingleRefundOfAnotherAmount() {
+  void unmatchedAmountIsDueBesideARefundWithoutAnId() {
     refundWithoutAnId(300);
     returned(200);
     assertThat(amountDue()).isEqualTo(200);
   }
 
   @Test
-  void amountIsNotMatchedToASmallerRemainderOfEarlierRefunds() {
+  void amountThatEndedAPendingRefundIsNotRefundedAgain() {
+    refund(300);
+    returnedAsRefund(300);
+    assertThat(amountDue()).isZero();
+    cancel();
+    assertThat(pendingRefunds()).containsExactly("c 700");
+  }
+
+  @Test
+  void remainderStaysDueWhenDisputeIsPartlyWon() {
     refundWithoutAnId(300);
-    record(PaymentEvent.refunded("c", "re_1", Money.of(250)));
-    returned(250);
-    assertThat(amountDue()).isEqualTo(250);
+    returned(1_000);
+    assertThat(reinstated("dp", 300).toPay()).isEqualTo(Money.of(700));
+    assertThat(reinstated("dp", 300).toPay()).isEqualTo(Money.of(700));
+    assertThat(reversed("dp", 1_000).state()).isEqualTo(OrderState.PAYMENT_REVERSED);
   }
 
   @Test
   void laterRefundTakesTheMatchThatAChargebackGivesUp() {
     refundWithoutAnId(300);
     record(PaymentEvent.refunded("c", "re_1", Money.of(100)));
-    returned(150);
+    returnedAsRefund(150);
     record(PaymentEvent.refunded("c", "re_2", Money.of(120)));
     assertThat(reversed("dp", 150).heldFromProviders()).isEqualTo(Money.of(550));
     assertThat(pending()).isEmpty();
@@ -160,7 +176,7 @@ abstract class DeprecatedChargebacksContract extends AbstractLedgerContract {
     record(PaymentEvent.refunded("c", "re_1", Money.of(100)));
     assertThat(engine.reports().reversedOrders(PageRequest.oldestFirst(9)).items()).isEmpty();
     failed(300);
-    deprecated(old -> old.returned("c", "next", Money.of(300)).orElseThrow());
+    untyped(PaymentEvent.reversed("c", "next", Money.of(300)));
     assertThat(engine.reports().reversedOrders(PageRequest.oldestFirst(9)).items()).hasSize(1);
   }
 
@@ -173,10 +189,5 @@ abstract class DeprecatedChargebacksContract extends AbstractLedgerContract {
     record(alias);
     record(alias.withRefundKey(provider.requests().get(0).key()));
     assertThat(pending()).isEmpty();
-  }
-
-  private void refundWithoutAnId(long amount) {
-    refund(amount);
-    deprecated(old -> old.done(pending().get(0).id()).orElseThrow());
   }
 }
