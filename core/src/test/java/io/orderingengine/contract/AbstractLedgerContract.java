@@ -15,6 +15,7 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
@@ -88,6 +89,11 @@ abstract class AbstractLedgerContract extends StoreContract {
 
   final List<PendingRefund> pending() {
     return engine.payments().pendingRefunds(order);
+  }
+
+  /** Returns the idempotency key under which a refund is sent. */
+  final String keyOf(PendingRefund refund) {
+    return store.queries().find(Table.REPAYMENTS, refund.id()).idempotencyKey();
   }
 
   /** Returns each pending refund, formatted as {@code "<paymentId> <amount>"}. */

@@ -39,7 +39,7 @@ abstract class ClaimedRefundsContract extends AbstractLedgerContract {
   void refundIsSentAgainUnderItsKeyWithinTheKeysLifetime() {
     clock.advance(CLAIM);
     assertThat(sendRefunds()).isOne();
-    assertThat(provider.requests()).map(RefundRequest::key).containsExactly(claimed.key());
+    assertThat(provider.requests()).map(RefundRequest::key).containsExactly(keyOf(claimed));
     assertThat(pendingRefunds()).isEmpty();
   }
 
@@ -50,7 +50,7 @@ abstract class ClaimedRefundsContract extends AbstractLedgerContract {
     assertThat(provider.requests()).isEmpty();
     PendingRefund stuck = pending().get(0);
     assertThat(stuck.status()).isEqualTo(PendingRefund.Status.NEEDS_OPERATOR);
-    assertThat(stuck.lastError()).contains(claimed.key());
+    assertThat(stuck.lastError()).contains(keyOf(claimed));
 
     engine.payments().retryRefund(stuck.id()).orElseThrow();
     sendRefunds();

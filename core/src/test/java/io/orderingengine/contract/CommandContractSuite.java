@@ -445,6 +445,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class OrderParts extends OrderPartsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class StoredPaymentRows extends StoredPaymentsSuite {
     @Override
     protected StoreFixture newFixture() {

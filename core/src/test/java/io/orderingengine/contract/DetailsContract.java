@@ -20,6 +20,7 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Map;
@@ -135,7 +136,7 @@ public abstract class DetailsContract extends AbstractLedgerContract {
   void orderThatChangesBetweenTwoTablesIsReadAgain() {
     order = placeTaxed(option(1_070, 5));
     var interleaving = new InterleavingStore(fixture.open());
-    interleaving.beforeNextQuery("refunds", () -> refund(119));
+    interleaving.beforeNextQuery(Table.REFUNDS, () -> refund(119));
 
     try (OrderingEngine slow = engine(interleaving, clock)) {
       OrderDetails details = slow.orders().details(order).orElseThrow();

@@ -269,7 +269,7 @@ public abstract class HistoryContract extends StoreContract {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     var interleaving = new InterleavingStore(store);
     interleaving.beforeNextQuery(
-        "refunds", () -> orders().refund(order, Money.of(5)).orElseThrow());
+        Table.REFUNDS, () -> orders().refund(order, Money.of(5)).orElseThrow());
 
     assertThat(engine(interleaving, clock).orders().history(order))
         .hasSize(3)

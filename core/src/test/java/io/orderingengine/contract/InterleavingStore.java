@@ -4,6 +4,7 @@ import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -42,6 +43,11 @@ final class InterleavingStore extends SeededBugStore {
     pendingCommands.put(method, command);
   }
 
+  /** Runs {@code command} once, just before the next {@code ofOrders} query of the table. */
+  void beforeNextQuery(Table<?> table, Runnable command) {
+    pendingCommands.put("ofOrders " + table, command);
+  }
+
   /** Discards the competing commands that have not run. */
   void clearPendingCommands() {
     pendingCommands.clear();
@@ -62,7 +68,8 @@ final class InterleavingStore extends SeededBugStore {
   public StoreQueries queries() {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          runPendingCommand(method.getName());
+          String name = method.getName();
+          runPendingCommand(name.equals("ofOrders") ? name + " " + arguments[0] : name);
           try {
             return method.invoke(store().queries(), arguments);
           } catch (InvocationTargetException failure) {

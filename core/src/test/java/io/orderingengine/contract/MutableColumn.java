@@ -15,7 +15,7 @@ record MutableColumn<R extends Row>(Table<R> table, TableColumn<R> column) {
   }
 
   static <R extends Row> List<MutableColumn<R>> of(Table<R> table) {
-    return table.stored().stream()
+    return table.columns().stream()
         .filter(column -> column.guard() != Kind.FIXED && column.guard() != Kind.KEY)
         .map(column -> new MutableColumn<>(table, column))
         .toList();

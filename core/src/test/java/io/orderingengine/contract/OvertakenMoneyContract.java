@@ -13,6 +13,7 @@ import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
@@ -107,7 +108,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   void overpaymentIsRefundedOnceWhenRacingWithCancellation() {
     pay("a", 600);
     pay("b", 400);
-    interleaving.beforeNextQuery("repayments", () -> pay("a", 800));
+    interleaving.beforeNextQuery(Table.REPAYMENTS, () -> pay("a", 800));
     slow.orders().cancel(order).orElseThrow();
     assertThat(due()).containsExactlyInAnyOrder("a 200", "a 600", "b 400");
   }

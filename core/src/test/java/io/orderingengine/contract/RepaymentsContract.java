@@ -141,10 +141,10 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   void reducedRefundGetsNewKey() {
     received("c", 1_000);
     cancel();
-    String key = pending().get(0).key();
+    String key = keyOf(pending().get(0));
     refundInDashboard(400);
     assertThat(pendingRefunds()).containsExactly("c 600");
-    assertThat(pending().get(0).key()).isNotEqualTo(key);
+    assertThat(keyOf(pending().get(0))).isNotEqualTo(key);
   }
 
   /**
@@ -157,11 +157,11 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
     try (OrderingEngine other = anotherEngine().build()) {
       other.orders().refund(order, Money.of(300)).orElseThrow();
     }
-    String first = pending().get(0).key();
+    String first = keyOf(pending().get(0));
     clock.advance(Duration.ofSeconds(-2));
     refund(300);
     record(PaymentEvent.refunded("c", "re_1", Money.of(300)));
-    assertThat(pending()).singleElement().extracting(PendingRefund::key).isNotEqualTo(first);
+    assertThat(pending()).singleElement().extracting(this::keyOf).isNotEqualTo(first);
   }
 
   @Test

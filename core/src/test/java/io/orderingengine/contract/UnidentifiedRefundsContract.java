@@ -35,7 +35,7 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     record(PaymentEvent.refundFailed("c", "re_1", Money.of(300)));
     record(PaymentEvent.refunded("c", "re_1", Money.of(300)));
     assertThat(pendingRefunds()).containsExactly("c 300");
-    assertThat(pending().get(0).key()).hasSize(36).isNotEqualTo(sent.key());
+    assertThat(keyOf(pending().get(0))).hasSize(36).isNotEqualTo(keyOf(sent));
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.command.checkout.PlaceOrder;
 import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.internal.order.mapper.NewOrderWriter;
-import io.orderingengine.internal.order.mapper.RefundTrackingMode;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.user.NewUser;
@@ -75,7 +74,6 @@ class FingerprintTest {
   }
 
   private static PlaceOrder order(Checkout cart, Duration unpaidFor) {
-    return new PlaceOrder(
-        cart, new NewOrderWriter.Terms(unpaidFor, false, null), RefundTrackingMode.OFF);
+    return new PlaceOrder(cart, new NewOrderWriter.Terms(unpaidFor, false, null));
   }
 }

@@ -10,7 +10,6 @@ import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.ledger.TestLedgers;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.RefundParts;
-import io.orderingengine.internal.order.model.RefundRoute;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.Shipments;
 import io.orderingengine.internal.order.model.WriteOffs;
@@ -136,7 +135,7 @@ final class TestRows {
     var shipments = new Shipments(shipped.stream().map(ShippingEncoding::line).toList());
     var change = new SalesOrder(facts(), shipments, WriteOffs.NONE, List.of(), ledger, null);
     assertThat(verb.apply(change)).as("rejection").isNull();
-    change.settle(new RefundRoute(true, false), () -> 0);
+    change.settle(/* asCredit= */ false, () -> 0);
     writeGoods(change, shipped);
     writeOrder(change.facts());
     // The stored lastDeduction is exact only once nothing is left to pay.

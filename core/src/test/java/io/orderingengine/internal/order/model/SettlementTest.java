@@ -31,8 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** Most cases come from "Webhooks" in docs/guide/payments.md. */
 class SettlementTest {
-  private static final RefundRoute UNTRACKED = new RefundRoute(false, false);
-  private static final RefundRoute AS_CREDIT = new RefundRoute(true, true);
 
   private static List<Long> storeCredits(TestOrder order) {
     return order.onBalance().stream()
@@ -181,7 +179,7 @@ class SettlementTest {
 
   @Test
   void chargebackOfRefundedPaymentIsDueOnCancelledOrder() {
-    TestOrder order = placed().paidByCard().refundingBy(UNTRACKED).cancelled().chargedBack(3_000);
+    TestOrder order = placed().paidByCard().cancelled().chargedBack(3_000);
     assertThat(order.due()).isEqualTo(3_000);
     assertThat(order.state()).isEqualTo(OrderState.CANCELLED);
     order.accepts(SalesOrder::writeOff);
@@ -190,29 +188,22 @@ class SettlementTest {
   @Test
   void refusedPaymentNeverPaysOrder() {
     TestOrder order =
-        placed().receives(CARD, 2_000).runs(o -> o.ledger().refuse(OTHER_CARD, 5_000));
+        placed()
+            .receives(CARD, 2_000)
+            .runs(o -> o.ledger().open(OTHER_CARD, 5_000, /* isRefused= */ true));
     assertThat(order.due()).isEqualTo(1_000);
     assertThat(order.pending()).containsExactly(new Pending(OTHER_CARD, 5_000, UNUSABLE_PAYMENT));
   }
 
   @Test
-  void untrackedRefundCountsAsSentAtOnce() {
-    TestOrder order = placed().paidByCard().refundingBy(UNTRACKED).refunds(1_000);
-    assertThat(order.pending()).isEmpty();
-    assertThat(order.ledger().held()).isEqualTo(2_000);
-    assertThat(placed().refundingBy(UNTRACKED).cancelled().receives(CARD, 3_000).pending())
-        .isEmpty();
-  }
-
-  @Test
-  void refundOfPartialPaymentIsAlwaysTracked() {
-    TestOrder order = placed().refundingBy(UNTRACKED).receives(CARD, 1_000).cancelled();
+  void partialPaymentIsRefundedOnCancellation() {
+    TestOrder order = placed().receives(CARD, 1_000).cancelled();
     assertThat(order.pending()).containsExactly(new Pending(CARD, 1_000, CANCELLATION));
   }
 
   @Test
   void storeCreditReplacesProviderRefundAndCountsAsRefunded() {
-    TestOrder order = placed().paidByCard().refundingBy(AS_CREDIT).refunds(1_000);
+    TestOrder order = placed().paidByCard().refundingAsCredit(true).refunds(1_000);
     assertThat(storeCredits(order)).containsExactly(1_000L);
     assertThat(order.pending()).isEmpty();
     assertThat(order.chargedBack(3_000).due()).isEqualTo(3_000);
@@ -221,7 +212,7 @@ class SettlementTest {
   @Test
   void refundsThatArePendingAreNotTurnedIntoStoreCredit() {
     TestOrder order =
-        placed().withPoints(500).paidByCard().refunds(1_000).refundingBy(AS_CREDIT).cancelled();
+        placed().withPoints(500).paidByCard().refunds(1_000).refundingAsCredit(true).cancelled();
     assertThat(storeCredits(order)).containsExactly(1_500L);
     assertThat(order.onBalance()).contains(new Credit(500));
     assertThat(order.pending()).containsExactly(new Pending(CARD, 1_000, REFUND));
@@ -229,7 +220,7 @@ class SettlementTest {
 
   @Test
   void storeCreditIsAtMostWhatWasGranted() {
-    TestOrder order = placed().paidByCard().refundingBy(AS_CREDIT);
+    TestOrder order = placed().paidByCard().refundingAsCredit(true);
     SalesOrder change = order.begin();
     assertThat(change.record(PaymentEvent.received(OTHER_CARD, Money.of(500)))).isNull();
     assertThat(change.refund(Money.of(1_000))).isNull();
@@ -244,7 +235,7 @@ class SettlementTest {
         placed()
             .receives(CARD, 2_000)
             .receives(OTHER_CARD, 1_000)
-            .refundingBy(AS_CREDIT)
+            .refundingAsCredit(true)
             .cancelled();
     assertThat(storeCredits(order)).containsExactly(2_000L, 1_000L);
     assertThat(order.pending()).isEmpty();
@@ -252,7 +243,7 @@ class SettlementTest {
 
   @Test
   void creditThatIsNeededOnlyInPartIsUndoneAndItsRestCreditedAgain() {
-    TestOrder order = placed().paidByCard().refundingBy(AS_CREDIT).refunds(1_000).refunds(400);
+    TestOrder order = placed().paidByCard().refundingAsCredit(true).refunds(1_000).refunds(400);
     SalesOrder change = order.begin();
     assertThat(change.refundStoreCredit(1_100, entry -> true, () -> 99)).isNull();
     order.end(change);
@@ -269,15 +260,15 @@ class SettlementTest {
 
   @Test
   void refundDuringAWonDisputeIsNoOverpayment() {
-    TestOrder order = placed().paidByCard().refundingBy(UNTRACKED).receives(OTHER_CARD, 700);
-    order.refundingBy(new RefundRoute(true, false)).chargedBack(3_000).refunds(500);
+    TestOrder order = placed().paidByCard().receives(OTHER_CARD, 700);
+    order.refundingAsCredit(false).chargedBack(3_000).refunds(500);
     assertThat(order.reinstated(3_000).pending()).containsExactly(new Pending(CARD, 500, REFUND));
   }
 
   @Test
   void onlyRefundsAndCancellationsBecomeStoreCredit() {
     TestOrder order =
-        placed().receives(CARD, 1_000).refundingBy(AS_CREDIT).accepts(SalesOrder::pay);
+        placed().receives(CARD, 1_000).refundingAsCredit(true).accepts(SalesOrder::pay);
     assertThat(order.onBalance()).containsExactly(new Debit(3_000));
     assertThat(order.pending()).containsExactly(new Pending(CARD, 1_000, UNUSABLE_PAYMENT));
   }

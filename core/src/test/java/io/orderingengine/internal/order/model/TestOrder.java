@@ -62,7 +62,7 @@ final class TestOrder {
   private WriteOffs writeOffs = WriteOffs.NONE;
   private List<OpenPayment> openPayments = List.of();
   private PaymentLedger ledger = TestLedgers.empty(NOW);
-  private RefundRoute route = new RefundRoute(true, false);
+  private boolean asCredit;
   private Instant now = NOW;
   private SalesOrder last;
   private long heldBeforeLast;
@@ -130,8 +130,8 @@ final class TestOrder {
     return this;
   }
 
-  TestOrder refundingBy(RefundRoute next) {
-    route = next;
+  TestOrder refundingAsCredit(boolean next) {
+    asCredit = next;
     return this;
   }
 
@@ -260,7 +260,7 @@ final class TestOrder {
 
   void end(SalesOrder order) {
     heldBeforeLast = ledger.held();
-    order.settle(route, () -> balance);
+    order.settle(asCredit, () -> balance);
     last = order;
     facts = order.facts();
     parts = parts.plus(order.effects().refundParts());

@@ -145,7 +145,7 @@ class WaiversAndWriteOffsTest {
         placed()
             .paidByCard()
             .shipped()
-            .refundingBy(new RefundRoute(true, true))
+            .refundingAsCredit(true)
             .refunds(3_000)
             .refundedInDashboard(600)
             .accepts(SalesOrder::writeOff)
