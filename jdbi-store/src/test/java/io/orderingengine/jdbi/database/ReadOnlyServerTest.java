@@ -51,6 +51,9 @@ class ReadOnlyServerTest {
       try {
         assertThatThrownBy(shop::buy).isInstanceOf(StoreUnavailableException.class);
         assertThat(shop.engine.catalog().findOption(shop.mug)).isPresent();
+        try (var replica = shop.restartedWith(JdbiStore.of(database).build())) {
+          assertThat(replica.engine.catalog().findOption(shop.mug)).isPresent();
+        }
       } finally {
         TestSql.execute(database, "SET GLOBAL super_read_only = OFF, GLOBAL read_only = OFF");
       }
