@@ -1,14 +1,9 @@
 package io.orderingengine.jdbi.database;
 
-import io.orderingengine.spi.Table;
 import java.util.List;
 
-/**
- * The location of one store's tables: their database and their name prefix.
- *
- * @param denied the tables that the database user could not read when the store was built
- */
-public record StoreTables(Database database, TablePrefix prefix, List<Table<?>> denied) {
+/** The location of one store's tables: their database and their name prefix. */
+public record StoreTables(Database database, TablePrefix prefix) {
   /** The file names of the migration scripts, one for each version, oldest first. */
   public static final List<String> SCRIPTS =
       List.of(
@@ -30,19 +25,6 @@ public record StoreTables(Database database, TablePrefix prefix, List<Table<?>> 
 
   /** The schema version that this library reads and writes. */
   public static final int VERSION = SCRIPTS.size();
-
-  public StoreTables(Database database, TablePrefix prefix) {
-    this(database, prefix, List.of());
-  }
-
-  /**
-   * Returns whether the store uses a table. It works without a denied table of version 11 or later,
-   * like a process of the version before that table. Reading an older one is an error.
-   */
-  public boolean has(Table<?> table) {
-    return table.ordinal() <= Table.ORDER_METADATA.ordinal()
-        || (table.ordinal() < Table.ALL.size() && !denied.contains(table));
-  }
 
   public SqlSyntax syntax() {
     return database.syntax();

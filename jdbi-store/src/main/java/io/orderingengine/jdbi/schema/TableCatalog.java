@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import io.orderingengine.jdbi.database.Database;
 import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.database.TablePrefix;
-import io.orderingengine.spi.Table;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -127,15 +126,6 @@ public record TableCatalog(SortedMap<String, String> entries) {
     String longer = index.substring(0, index.length() - 1) + ",";
     return entries.containsKey(index)
         || entries.keySet().stream().anyMatch(name -> name.startsWith(longer));
-  }
-
-  /** Returns a copy without the tables that the store does not use. */
-  public TableCatalog usedBy(StoreTables tables) {
-    Set<String> unused =
-        Table.ALL.stream().filter(table -> !tables.has(table)).map(Table::name).collect(toSet());
-    SortedMap<String, String> used = new TreeMap<>(entries);
-    used.keySet().removeIf(name -> unused.contains(table(name)));
-    return new TableCatalog(used);
   }
 
   private static String table(String name) {

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
  * <p>A failover can break that guarantee: MySQL loses values that were rolled back, and
  * PostgreSQL's logical replication does not copy sequences. The application can also assign ids
  * itself. Each new block is therefore checked. If the block is in use, the counter is advanced past
- * the nearby used ids. The check omits tables that the database user may not read: only other
- * processes write them, and those check their own blocks.
+ * the nearby used ids.
  */
 public final class IdBlockAllocator {
   private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
@@ -52,7 +51,6 @@ public final class IdBlockAllocator {
         Stream.concat(
                 Table.WITH_ID.stream()
                     .filter(each -> each != Table.BALANCES && each != Table.SETTINGS)
-                    .filter(each -> !tables.denied().contains(each))
                     .map(Table::name),
                 Stream.of("commit_marker"))
             .map(

@@ -104,6 +104,14 @@ public final class H2 implements Database {
         + " WHERE C.CONSTRAINT_SCHEMA = ?";
   }
 
+  /** Lists tables only for an administrator, because H2 hides the rights from other users. */
+  @Override
+  public String rightsQuery() {
+    return "SELECT TABLE_NAME, TRUE, TRUE, TRUE, TRUE FROM INFORMATION_SCHEMA.TABLES"
+        + " WHERE TABLE_SCHEMA = CURRENT_SCHEMA AND TABLE_NAME ILIKE ? AND EXISTS (SELECT 1"
+        + " FROM INFORMATION_SCHEMA.USERS WHERE UPPER(USER_NAME) = UPPER(CURRENT_USER) AND IS_ADMIN)";
+  }
+
   /**
    * Returns no statements, because reads on H2 need no transaction. The store reads a command's
    * rows with one statement, which has its own snapshot.

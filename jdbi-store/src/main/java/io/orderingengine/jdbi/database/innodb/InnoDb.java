@@ -53,6 +53,21 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     return handle.createQuery("SELECT DATABASE()").mapTo(String.class).findFirst().orElse(null);
   }
 
+  /** Reads the columns' rights, which include those of roles, but not {@code DELETE}. */
+  @Override
+  public String rightsQuery() {
+    return "SELECT TABLE_NAME, MAX(PRIVILEGES LIKE '%select%'), MAX(PRIVILEGES LIKE '%insert%'),"
+        + " MAX(PRIVILEGES LIKE '%update%'), NULL FROM INFORMATION_SCHEMA.COLUMNS"
+        + " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME LIKE ? GROUP BY TABLE_NAME";
+  }
+
+  @Override
+  public List<String> grantee(Handle handle) {
+    String account = handle.createQuery("SELECT CURRENT_USER").mapTo(String.class).one();
+    int at = account.lastIndexOf('@');
+    return List.of(account.substring(0, at), account.substring(at + 1));
+  }
+
   @Override
   public boolean insertsLockReferencedRows() {
     return true;

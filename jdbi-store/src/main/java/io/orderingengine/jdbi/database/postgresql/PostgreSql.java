@@ -144,6 +144,15 @@ public final class PostgreSql implements Database {
   }
 
   @Override
+  public String rightsQuery() {
+    return "SELECT t.relname, has_any_column_privilege(t.oid, 'SELECT'),"
+        + " has_any_column_privilege(t.oid, 'INSERT'), has_any_column_privilege(t.oid, 'UPDATE'),"
+        + " has_table_privilege(t.oid, 'DELETE')"
+        + " FROM pg_class AS t"
+        + " WHERE t.relname LIKE ? AND t.relkind IN ('r', 'p') AND pg_table_is_visible(t.oid)";
+  }
+
+  @Override
   public List<Simple> beginRead(Timeouts timeouts) {
     return begin(
         "REPEATABLE READ, READ WRITE", PostgreSqlSettings.set(timeouts.answer(), timeouts));
