@@ -39,8 +39,7 @@ class ConcurrentSchemaCreationTest {
   }
 
   /**
-   * Starts the processes. Half of them call {@code migrate}, and the others call {@code
-   * createIfMissing}.
+   * Starts the processes. Half of them call {@code migrate}, and the others call {@code migrate}.
    */
   private void start(String url) throws IOException {
     for (int i = 0; i < PROCESSES; i++) {

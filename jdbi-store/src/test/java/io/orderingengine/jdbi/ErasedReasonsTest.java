@@ -3,6 +3,7 @@ package io.orderingengine.jdbi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
@@ -65,7 +66,7 @@ class ErasedReasonsTest {
       OrderId topUp = engine.balances().placeTopUp(ben, amount, "in").orElseThrow().id();
       engine.payments().record(topUp, PaymentEvent.received("pi", amount)).orElseThrow();
       engine.balances().payOut(ben, amount, "out").orElseThrow();
-      engine.payments().sendRefunds(request -> "re", 1);
+      TestMaintenance.sendRefunds(engine, request -> "re");
       engine.users().erase(ben).orElseThrow();
       assertThat(TestSql.query(database.dataSource(), sql)).isEmpty();
 

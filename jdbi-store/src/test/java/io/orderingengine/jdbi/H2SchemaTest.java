@@ -105,8 +105,8 @@ class H2SchemaTest extends SchemaSuite {
   @Tag("soak")
   void schemaWorksWithAnyIdentifierCaseOrCompatibilityMode(String settings) {
     DataSource configured = database(";" + settings);
-    Schema.in(configured).createIfMissing();
-    Schema.in(configured).createIfMissing();
+    Schema.in(configured).migrate();
+    Schema.in(configured).migrate();
     Schema.in(configured).validate();
     assertTablesUsable(configured, "ordering_");
   }
@@ -114,7 +114,7 @@ class H2SchemaTest extends SchemaSuite {
   @Test
   void databaseThatForbidsLiteralsIsRejected() {
     DataSource strict = H2Databases.dataSource("mem:" + UUID.randomUUID() + ";ALLOW_LITERALS=NONE");
-    assertThatThrownBy(Schema.in(strict)::createIfMissing)
+    assertThatThrownBy(Schema.in(strict)::migrate)
         .isInstanceOf(DatabaseException.class)
         .hasMessageContaining("Literals of this kind are not allowed");
   }

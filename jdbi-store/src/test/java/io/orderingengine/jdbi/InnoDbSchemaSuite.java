@@ -92,8 +92,8 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
 
   void assertUsable(String setting) {
     DataSource configured = with(setting);
-    Schema.in(configured).createIfMissing();
-    Schema.in(configured).createIfMissing();
+    Schema.in(configured).migrate();
+    Schema.in(configured).migrate();
     Schema.in(configured).validate();
     assertTablesUsable(configured, "ordering_");
   }
@@ -110,7 +110,7 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
   }
 
   void assertRefused(String setting, String message) {
-    schema.createIfMissing();
+    schema.migrate();
     assertThatThrownBy(() -> store(with(setting), "ordering_"))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(message);
@@ -118,12 +118,12 @@ abstract class InnoDbSchemaSuite extends SchemaSuite {
 
   @Test
   void connectionWithoutDatabaseFindsNoTables() {
-    schema.createIfMissing();
+    schema.migrate();
     DataSource nowhere = DatabaseKind.at(url(""));
     assertThatThrownBy(() -> store(nowhere, "ordering_"))
         .isInstanceOf(SchemaException.class)
         .hasMessageContaining("no tables");
-    assertThatThrownBy(Schema.in(nowhere)::createIfMissing)
+    assertThatThrownBy(Schema.in(nowhere)::migrate)
         .isInstanceOf(DatabaseException.class)
         .hasMessageContaining("No database selected");
   }

@@ -71,7 +71,7 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
 
   @Test
   void readOnlyPoolWithoutMultiQueriesIsRejected() {
-    schema.createIfMissing();
+    schema.migrate();
     var config = new HikariConfig();
     config.setDataSource(with("allowMultiQueries=false"));
     config.setReadOnly(true);
@@ -104,13 +104,13 @@ class MySqlSchemaTest extends InnoDbSchemaSuite {
                     ? withVersion(version, (DatabaseMetaData) proceed.call())
                     : proceed.call());
     if (refused) {
-      assertThatThrownBy(Schema.in(older)::createIfMissing)
+      assertThatThrownBy(Schema.in(older)::migrate)
           .isInstanceOf(IllegalStateException.class)
           .hasMessageStartingWith(
               "MySQL 8.0.19 or newer is required, but the version is " + version)
           .hasMessageContainingAll("ProxySQL", "mysql-server_version");
     } else {
-      Schema.in(older).createIfMissing();
+      Schema.in(older).migrate();
       schema.validate();
     }
   }

@@ -25,7 +25,7 @@ final class SchemaInstallerMain {
       if (migrates) {
         schema.migrate();
       } else {
-        schema.createIfMissing();
+        schema.migrate();
       }
       System.out.println(DONE);
     }

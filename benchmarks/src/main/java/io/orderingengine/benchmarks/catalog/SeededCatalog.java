@@ -92,8 +92,6 @@ record SeededCatalog(Catalog engine, JdbcCatalog jdbc) {
               time,
               product.itemName(colour),
               null,
-              false,
-              false,
               null,
               null,
               null,

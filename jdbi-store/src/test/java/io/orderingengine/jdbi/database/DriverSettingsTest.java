@@ -127,7 +127,7 @@ class DriverSettingsTest {
   }
 
   private static List<String> runScenario(DataSource database) {
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     return DataFidelityScenario.in(JdbiStore.of(database).build());
   }
 
@@ -146,7 +146,7 @@ class DriverSettingsTest {
   @MethodSource
   void unsupportedSettingsAreRejected(String database, String boot, String settings) {
     try (HikariDataSource pool = pool(database, boot, settings)) {
-      assertThatThrownBy(() -> Schema.in(pool).createIfMissing())
+      assertThatThrownBy(() -> Schema.in(pool).migrate())
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining(settings.replaceAll("sessionVariables=|=2$", ""));
     }

@@ -19,7 +19,7 @@ final class H2CrashMain {
 
   public static void main(String[] arguments) {
     var pool = TestDatabase.pool(H2Databases.dataSource(arguments[0]));
-    Schema.in(pool).createIfMissing();
+    Schema.in(pool).migrate();
     var shop = new MugShopFixture(JdbiStore.of(pool).build(), Duration.ofSeconds(10));
     for (int i = 0; i < CALLERS; i++) {
       new Thread(() -> sell(shop)).start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.contract.support.FakeProvider;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.DatabaseException;
@@ -43,7 +44,7 @@ class ReadOnlyServerTest {
   @RequiresMySql
   void commandsFailButQueriesSucceed() {
     DataSource database = MySqlServer.newDatabase();
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     try (MugShopFixture shop =
             new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(5));
         OrderingStore verificationStore = JdbiStore.of(database).build()) {
@@ -84,8 +85,9 @@ class ReadOnlyServerTest {
       freeze(kind, database, true);
       try {
         assertRefused(shop);
-        assertThatThrownBy(() -> shop.engine.payments().sendRefunds(provider, 9))
-            .isInstanceOf(StoreException.class);
+        assertThat(TestMaintenance.trySendRefunds(shop.engine, provider).failures())
+            .isNotEmpty()
+            .allSatisfy(failure -> assertThat(failure.cause()).isInstanceOf(StoreException.class));
         Schema.in(database).migrate();
         try (MugShopFixture restarted = shop.restartedWith(JdbiStore.of(database).build())) {
           assertRefused(restarted);
@@ -98,7 +100,7 @@ class ReadOnlyServerTest {
       }
 
       shop.assertSells();
-      shop.engine.payments().sendRefunds(provider, 9);
+      TestMaintenance.sendRefunds(shop.engine, provider);
       assertThat(shop.engine.payments().pendingRefunds(id)).isEmpty();
     }
   }

@@ -51,7 +51,7 @@ class WriteLockTest {
    */
   private boolean commitsOverlap(DataSource database, int millis) throws Exception {
     pauseMillis = millis;
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     try (MugShopFixture one = shop(JdbcProxy.statements(database, this::execute));
         MugShopFixture other = shop(database)) {
       armed.set(true);

@@ -67,7 +67,7 @@ class CouponRacesTest {
   void concurrentCommandsAreSerializable(DatabaseKind kind) throws IOException {
     String prefix = kind.newPrefix();
     try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(kind.url()))) {
-      Schema.in(pool).tablePrefix(prefix).createIfMissing();
+      Schema.in(pool).tablePrefix(prefix).migrate();
       OrderingStore store = JdbiStore.of(pool).tablePrefix(prefix).build();
       rival =
           ChildJvm.of(CouponRaceMain.class, kind.url(), prefix)

@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.multiprocess;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.H2Databases;
@@ -26,7 +27,7 @@ final class EventsCrashMain {
         JdbiStore.of(TestDatabase.pool(H2Databases.dataSource(arguments[0]))).build();
     OrderingEngine engine =
         OrderingEngine.builder().store(blockingBeforeDeletion(store)).events(true).build();
-    engine.events().deliver(Delivery.to(event -> System.out.println(event.id())));
+    TestMaintenance.deliverEvents(engine, Delivery.to(event -> System.out.println(event.id())));
   }
 
   private static OrderingStore blockingBeforeDeletion(OrderingStore store) {

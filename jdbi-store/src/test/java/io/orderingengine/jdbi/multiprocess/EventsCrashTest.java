@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.multiprocess;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -48,7 +49,7 @@ class EventsCrashTest {
     DataSource database = H2Databases.dataSource(url);
     // Without a pool, H2 would open and close the file for each call.
     try (var pool = TestDatabase.pool(database)) {
-      Schema.in(pool).createIfMissing();
+      Schema.in(pool).migrate();
       try (OrderingEngine engine = engine(pool, Clock.systemUTC())) {
         for (int i = 0; i < EVENTS; i++) {
           engine.users().register(NewUser.named("Ada")).orElseThrow();
@@ -62,7 +63,7 @@ class EventsCrashTest {
     Clock afterLeaseExpiry = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
     try (var pool = TestDatabase.pool(database);
         OrderingEngine engine = engine(pool, afterLeaseExpiry)) {
-      engine.events().deliver(Delivery.to(event -> redelivered.add(event.id())));
+      TestMaintenance.deliverEvents(engine, Delivery.to(event -> redelivered.add(event.id())));
     }
     assertThat(handled).as("events that the killed process handled").hasSize(EVENTS);
     assertThat(redelivered)

@@ -4,6 +4,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.JdbiStore;
@@ -13,6 +14,7 @@ import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -134,7 +136,7 @@ final class SellerProcessMain {
       }
       add(
           localName("expired"),
-          () -> Outcome.accepted(engine.orders().expireUnpaid(5)),
+          () -> Outcome.accepted(TestMaintenance.expireOrders(engine)),
           count -> count);
     }
 
@@ -214,7 +216,12 @@ final class SellerProcessMain {
 
     /** Pays or cancels the user's latest order, which either process may have placed. */
     private void payOrCancelLatest(UserId user) {
-      for (Order order : engine.orders().forUser(user).page(PageRequest.newestFirst(1)).items()) {
+      for (Order order :
+          engine
+              .orders()
+              .forUser(user)
+              .page(OrderQuery.all(), PageRequest.newestFirst(1))
+              .items()) {
         boolean pays = random.nextInt(4) == 0;
         order(
             localName("another"),

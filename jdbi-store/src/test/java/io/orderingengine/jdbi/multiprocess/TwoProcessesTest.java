@@ -49,7 +49,7 @@ class TwoProcessesTest {
     DataSource database = DatabaseKind.at(kind.url());
     String prefix = kind.newPrefix();
     try (HikariDataSource pool = TestDatabase.pool(database)) {
-      Schema.in(pool).tablePrefix(prefix).createIfMissing();
+      Schema.in(pool).tablePrefix(prefix).migrate();
       TwoProcessesFixture.open(store(pool, prefix));
       start(kind.url(), prefix);
       long begin = System.nanoTime();

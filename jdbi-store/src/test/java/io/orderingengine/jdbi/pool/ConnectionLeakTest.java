@@ -106,7 +106,7 @@ class ConnectionLeakTest {
       soakOnly = DatabaseKind.MYSQL)
   void connectionIsNotLeakedIfTriggerFails(DatabaseKind kind) throws Exception {
     DataSource database = kind.newDatabase();
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     try (HikariDataSource pool = TestDatabase.pool(database);
         MugShopFixture shop = new MugShopFixture(JdbiStore.of(pool).build());
         OrderingStore verificationStore = JdbiStore.of(database).build()) {
@@ -136,7 +136,7 @@ class ConnectionLeakTest {
   void terminatedConnectionsAreReplaced() throws Exception {
     String url = PostgreSqlServer.NEWEST.newUrl();
     DataSource server = DatabaseKind.at(url);
-    Schema.in(server).createIfMissing();
+    Schema.in(server).migrate();
     try (AgroalDataSource pool = AgroalJtaPools.at(url, TransactionIntegration.none());
         MugShopFixture shop = new MugShopFixture(JdbiStore.of(pool).build())) {
       for (int i = 0; i < AgroalJtaPools.CONNECTIONS; i++) {
@@ -187,7 +187,7 @@ class ConnectionLeakTest {
   @Test
   void checkoutSucceedsWhenClosingConnectionFails() {
     DataSource database = H2Databases.inMemory();
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     var failing = new AtomicBoolean();
     DataSource failingOnClose =
         JdbcProxy.connections(

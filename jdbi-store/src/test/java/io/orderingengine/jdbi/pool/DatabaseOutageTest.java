@@ -3,16 +3,19 @@ package io.orderingengine.jdbi.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.RunningMaintenance;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MultiOptionShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
@@ -81,8 +84,9 @@ class DatabaseOutageTest {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.H2, 10)) {
       var pool = new BlockingPool(shop.pool);
       OrderingEngine engine = OrderingEngine.builder().store(shop.store(pool)).events(true).build();
-      EventRelay relay =
-          engine.events().relay(Delivery.to(event -> {}).timeout(Duration.ofMinutes(2)));
+      MaintenanceSettings.of(engine.maintenance())
+          .eventDelivery(Delivery.to(event -> {}).timeout(Duration.ofMinutes(2)));
+      RunningMaintenance relay = engine.maintenance().start(MaintenanceTask.EVENTS);
       pool.isDown = true;
       assertThat(pool.waiting.tryAcquire(2, 2, TimeUnit.MINUTES)).as("both read").isTrue();
       long begin = System.nanoTime();
@@ -132,7 +136,11 @@ class DatabaseOutageTest {
             .failsWithin(Duration.ofSeconds(30))
             .withThrowableThat()
             .withCauseInstanceOf(StoreUnavailableException.class);
-        assertThatThrownBy(() -> orders.forUser(shop.users.get(0)).page(PageRequest.newestFirst(1)))
+        assertThatThrownBy(
+                () ->
+                    orders
+                        .forUser(shop.users.get(0))
+                        .page(OrderQuery.all(), PageRequest.newestFirst(1)))
             .isInstanceOf(StoreUnavailableException.class);
         pool.isEmpty = false;
         orders.checkout(cart).orElseThrow();

@@ -55,7 +55,7 @@ class DruidWallTest {
   @Test
   void wallFilterIsRejectedAtStartup() throws SQLException {
     String url = newH2();
-    Schema.in(DatabaseKind.at(url)).createIfMissing();
+    Schema.in(DatabaseKind.at(url)).migrate();
     try (DruidDataSource pool = pool(url)) {
       DataSource proxy = new LazyConnectionDataSourceProxy(pool);
       for (Runnable start :
@@ -63,7 +63,7 @@ class DruidWallTest {
               JdbiStore.of(pool).dialect(Dialect.H2)::build,
               JdbiStore.of(pool)::build,
               JdbiStore.of(proxy)::build,
-              Schema.in(pool)::createIfMissing,
+              Schema.in(pool)::migrate,
               Schema.in(pool)::validate)) {
         assertThatThrownBy(start::run)
             .isInstanceOf(IllegalStateException.class)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
@@ -147,7 +148,7 @@ class FairTurnsTest {
         Map<String, Callable<?>> commands =
             Map.of(
                 "cancel", () -> orders.cancel(paid).orElseThrow(),
-                "expire", () -> orders.expireUnpaid(10),
+                "expire", () -> TestMaintenance.expireOrders(shop.engine),
                 "adjust",
                     () -> shop.engine.catalog().adjustStock(shop.option(HOT), 5).orElseThrow(),
                 "count",

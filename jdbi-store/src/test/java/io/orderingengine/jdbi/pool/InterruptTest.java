@@ -44,7 +44,7 @@ class InterruptTest {
   }
 
   private static MugShopFixture shop(DataSource database) {
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     return new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(30));
   }
 

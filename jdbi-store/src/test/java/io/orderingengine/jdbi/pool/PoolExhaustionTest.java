@@ -10,6 +10,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -20,6 +21,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
@@ -111,10 +113,10 @@ class PoolExhaustionTest {
   private static void assertAllCallsSucceed(MugShopFixture shop) {
     Orders orders = shop.engine.orders();
     Order order = shop.buy().orElseThrow();
-    assertThat(orders.forUser(shop.user).page(PageRequest.newestFirst(1)).items())
+    assertThat(orders.forUser(shop.user).page(OrderQuery.all(), PageRequest.newestFirst(1)).items())
         .containsExactly(order);
     assertThat(orders.cancel(order.id()).isAccepted()).isTrue();
-    assertThat(orders.expireUnpaid(1)).isZero();
+    assertThat(TestMaintenance.expireOrders(shop.engine)).isZero();
   }
 
   /**
@@ -187,7 +189,7 @@ class PoolExhaustionTest {
   @Test
   void engineReleasesConnectionsOfClosedPool() throws Exception {
     DataSource database = DatabaseKind.H2.newDatabase();
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     HikariDataSource pool = pool(database, 10);
     try (OrderingEngine engine =
         OrderingEngine.builder()
@@ -237,7 +239,7 @@ class PoolExhaustionTest {
   @Test
   void callsSucceedAfterFailoverWhilePoolIsExhausted() throws SQLException {
     DataSource server = DatabaseKind.POSTGRESQL.newDatabase();
-    Schema.in(server).createIfMissing();
+    Schema.in(server).migrate();
     try (HikariDataSource pool = pool(server, 10);
         MugShopFixture shop = new MugShopFixture(JdbiStore.of(pool).build())) {
       List<Connection> others = borrowAllExcept(pool, reserveSize(10));

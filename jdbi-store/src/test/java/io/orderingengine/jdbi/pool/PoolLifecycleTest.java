@@ -50,7 +50,7 @@ class PoolLifecycleTest {
   private final DataSource database = H2Databases.inMemory();
 
   PoolLifecycleTest() {
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
   }
 
   private HikariDataSource hikari(int size) {
@@ -311,7 +311,7 @@ class PoolLifecycleTest {
   void connectionReserveShrinksWhenAgroalPoolShrinks() throws Exception {
     try (AgroalDataSource pool =
         AgroalJtaPools.on(DatabaseKind.H2, TransactionIntegration.none())) {
-      Schema.in(pool).createIfMissing();
+      Schema.in(pool).migrate();
       try (MugShopFixture shop = shop(pool)) {
         pool.getConfiguration().connectionPoolConfiguration().setMaxSize(2);
         awaitBorrowed(1, () -> (int) pool.getMetrics().activeCount());

@@ -73,7 +73,7 @@ class ReserveWarningsTest {
   @BeforeEach
   void open() {
     pool.setDataSource(H2Databases.inMemory());
-    Schema.in(pool).createIfMissing();
+    Schema.in(pool).migrate();
     LOGGER.addHandler(handler);
   }
 

@@ -25,11 +25,11 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.support.TransparentProxy;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -84,7 +84,7 @@ class SharedRequestsTest {
     }
   }
 
-  private void open(DatabaseKind kind, UnaryOperator<OrderingStore> decorator) throws SQLException {
+  private void open(DatabaseKind kind, UnaryOperator<OrderingStore> wrapper) throws SQLException {
     database = kind.take();
     pool.setMaximumPoolSize(2);
     pool.setConnectionTimeout(LIMIT.toMillis());
@@ -103,7 +103,7 @@ class SharedRequestsTest {
     pool.setDataSource(JdbcProxy.statements(recording, this::execute));
     held = pool.getConnection();
     store = database.store(pool).build();
-    engine = OrderingEngine.builder().store(decorator.apply(store)).commandTimeout(LIMIT).build();
+    engine = OrderingEngine.builder().store(wrapper.apply(store)).commandTimeout(LIMIT).build();
     otherProcess = OrderingEngine.builder().store(database.open()).build();
     IntStream.range(0, CUSTOMERS).forEach(this::addCustomer);
   }
@@ -332,29 +332,30 @@ class SharedRequestsTest {
     @Override
     public StoreQueries queries() {
       StoreQueries all = super.queries();
-      return TransparentProxy.of(
-          StoreQueries.class,
-          all,
-          (proxy, method, arguments) -> {
-            Object result = method.invoke(all, arguments);
-            return result instanceof OrderSnapshot found
-                ? new OrderSnapshot(
-                    found.orders().stream()
-                        .filter(
-                            rows ->
-                                Thread.currentThread()
-                                    .getName()
-                                    .equals("order " + rows.order().id()))
-                        .toList(),
-                    found.rows(),
-                    RowIds.none())
-                : result;
-          });
+      return (StoreQueries)
+          Proxy.newProxyInstance(
+              StoreQueries.class.getClassLoader(),
+              new Class<?>[] {StoreQueries.class},
+              (proxy, method, arguments) -> {
+                Object result = method.invoke(all, arguments);
+                return result instanceof OrderSnapshot found
+                    ? new OrderSnapshot(
+                        found.orders().stream()
+                            .filter(
+                                rows ->
+                                    Thread.currentThread()
+                                        .getName()
+                                        .equals("order " + rows.order().id()))
+                            .toList(),
+                        found.rows(),
+                        RowIds.none())
+                    : result;
+              });
     }
   }
 
   @OnEachDatabase(DatabaseKind.POSTGRESQL)
-  void decoratorAnswersEachCallerOnHerOwnThread(DatabaseKind kind) throws SQLException {
+  void forwardingStoreAnswersEachCallerOnHerOwnThread(DatabaseKind kind) throws SQLException {
     open(kind, OwnOrdersOnly::new);
     executed.set(0);
 
@@ -366,7 +367,7 @@ class SharedRequestsTest {
   }
 
   @OnEachDatabase(DatabaseKind.POSTGRESQL)
-  void decoratorMayChangeItsLists(DatabaseKind kind) throws SQLException {
+  void callerMayChangeHerLists(DatabaseKind kind) throws SQLException {
     open(kind, UnaryOperator.identity());
     StoreQueries queries = store.queries();
     Customer ada = customers.get(0);

@@ -3,12 +3,14 @@ package io.orderingengine.jdbi.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
+import io.orderingengine.RunningMaintenance;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventRelay;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.H2Databases;
@@ -52,7 +54,7 @@ class ThreadLeakTest {
     pool.setDataSource(H2Databases.inMemory());
     pool.setMaximumPoolSize(3);
     pool.setAllowPoolSuspension(true);
-    Schema.in(pool).createIfMissing();
+    Schema.in(pool).migrate();
     Thread.currentThread().setContextClassLoader(application);
   }
 
@@ -90,11 +92,16 @@ class ThreadLeakTest {
     return Checkout.by(user).item(mug, 1);
   }
 
+  private static RunningMaintenance relay(OrderingEngine engine, Delivery delivery) {
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(delivery);
+    return engine.maintenance().start(MaintenanceTask.EVENTS);
+  }
+
   @Test
   void threadsEndAfterAsyncCallsAndEventDelivery() throws Exception {
     var delivered = new CompletableFuture<Object>();
     try (OrderingEngine engine = engine().build()) {
-      engine.events().relay(Delivery.to(delivered::complete));
+      relay(engine, Delivery.to(delivered::complete));
       MugShopFixture.assertSold(engine.orders().checkoutAsync(cart(engine)).toCompletableFuture());
       assertThat(delivered).succeedsWithin(MAX_WAIT);
       assertThat(threads()).isNotEmpty();
@@ -104,7 +111,7 @@ class ThreadLeakTest {
 
   @Test
   void threadsEndAfterHandlerClosesEventRelay() throws Exception {
-    var relay = new CompletableFuture<EventRelay>();
+    var relay = new CompletableFuture<RunningMaintenance>();
     var closed = new CompletableFuture<Object>();
     try (OrderingEngine engine = engine().build()) {
       Delivery closing =
@@ -113,11 +120,11 @@ class ThreadLeakTest {
                 relay.get().close();
                 closed.complete(event);
               });
-      relay.complete(engine.events().relay(closing));
+      relay.complete(relay(engine, closing));
       engine.orders().checkout(cart(engine)).orElseThrow();
       assertThat(closed).succeedsWithin(MAX_WAIT);
       // Starting another relay makes the engine discard the closed relay.
-      engine.events().relay(Delivery.to(event -> {}));
+      relay(engine, Delivery.to(event -> {}));
     }
     assertThreadsEnd();
   }
@@ -133,14 +140,13 @@ class ThreadLeakTest {
       seller.orders().checkout(cart(seller)).orElseThrow();
     }
     try (OrderingEngine engine = engine().commandTimeout(Duration.ofMillis(100)).build()) {
-      engine
-          .events()
-          .relay(
-              Delivery.to(
-                  event -> {
-                    begun.complete(event);
-                    new CountDownLatch(1).await();
-                  }));
+      relay(
+          engine,
+          Delivery.to(
+              event -> {
+                begun.complete(event);
+                new CountDownLatch(1).await();
+              }));
       assertThat(begun).succeedsWithin(MAX_WAIT);
     }
     assertThreadsEnd();

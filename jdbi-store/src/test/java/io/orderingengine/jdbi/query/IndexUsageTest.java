@@ -7,6 +7,8 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.TestMaintenance;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
@@ -215,13 +217,13 @@ class IndexUsageTest {
     Order taxed = engine.orders().place(cart.addFee(Money.of(9)).tax(rates)).orElseThrow();
     engine.orders().applyCoupon(taxed.id(), issued).orElseThrow();
     Order byCard = engine.orders().place(cart).orElseThrow();
-    engine.orders().confirmPayment(byCard.id(), "card-" + run).orElseThrow();
+    TestPayments.payByCard(engine, byCard, "card-" + run);
     var mugBack = ReturnedItem.toStock(option, 1);
     engine.orders().refundItems(byCard.id(), List.of(mugBack), "back-" + run).orElseThrow();
     engine.balances().withdraw(ada, Money.of(1), "out-" + run).orElseThrow();
     engine.orders().place(cart).orElseThrow();
     clock.advance(Duration.ofHours(1));
-    assertThat(engine.orders().expireUnpaid(1)).isPositive();
+    assertThat(TestMaintenance.expireOrders(engine)).isPositive();
     assertThat(engine.catalog().bestSellers(Duration.ofDays(3), 5)).isNotEmpty();
     engine.close();
   }
@@ -248,13 +250,13 @@ class IndexUsageTest {
     keys.add(Table.REPAYMENTS.key("REFUND", "x-" + id));
     keys.add(Table.COMMAND_KEYS.key(id, "order", "k" + id));
     keys.forEach(queries::find);
-    queries.orderReasons(id);
-    queries.openPayments(id);
+    queries.ofOrders(Table.ORDER_REASONS, RowIds.of(id));
+    queries.ofOrders(Table.OPEN_PAYMENTS, RowIds.of(id));
     queries.dueOpenPayments(START, 3);
-    queries.shipmentItems(id);
-    queries.refunds(RowIds.of(id));
+    queries.ofOrders(Table.SHIPMENT_ITEMS, RowIds.of(id));
+    queries.ofOrders(Table.REFUNDS, RowIds.of(id));
     queries.orderSnapshot(RowIds.of(id), List.of(Table.REFUNDS, Table.REFUND_ITEMS));
-    queries.orderChanges(RowIds.of(id, id + 1));
+    queries.ofOrders(Table.ORDER_CHANGES, RowIds.of(id, id + 1));
     queries.balanceHistory(id, id, START, START);
     queries.balanceEntriesOf(queries.chunk(Table.ORDERS, id, 3), order -> START);
     queries.ofOrders(Table.WRITE_OFF_ENDS, RowIds.of(id, id + 1));
@@ -275,8 +277,9 @@ class IndexUsageTest {
     queries.ofOrders(Table.ORDER_TAXES, RowIds.of(id, id + 1));
     queries.ofOrders(Table.ORDER_ITEM_TAXES, RowIds.of(id, id + 1));
     queries.taxSums(List.of(START, START.plusSeconds(1), START.plusSeconds(2)));
-    queries.repayments(id);
-    queries.repayments("x-" + id);
+    queries.ofOrders(Table.REPAYMENTS, RowIds.of(id));
+    queries.ofOrders(Table.OUTSIDE_PAYMENTS, RowIds.of(id));
+    queries.ofOrders(Table.WRITE_OFFS, RowIds.of(id));
     for (Boolean down : List.of(true, false)) {
       for (Position after : new Position[] {null, new Position(START, 17)}) {
         var keyset = new Keyset(down, after, 3);
@@ -491,7 +494,7 @@ class IndexUsageTest {
       statement.execute("LOAD 'auto_explain'");
       statement.execute("SET auto_explain.log_level = notice");
       statement.execute("SET auto_explain.log_nested_statements = on");
-      Schema.in(dataSource).tablePrefix("indexes_").createIfMissing();
+      Schema.in(dataSource).tablePrefix("indexes_").migrate();
       JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "indexes_");
       runCommands(store, "first");
       statement.execute("ANALYZE");
@@ -531,7 +534,7 @@ class IndexUsageTest {
     var plans = new PostgreSqlPlans();
     try (var recorder = new StatementRecorder(connection, plans);
         Statement statement = connection.createStatement()) {
-      Schema.in(dataSource).tablePrefix("emptied_").createIfMissing();
+      Schema.in(dataSource).tablePrefix("emptied_").migrate();
       JdbiStore store = SchemaTestSupport.store(recorder.dataSource(), "emptied_");
       statement.execute("SET session_replication_role = replica");
       fill(connection, "emptied_", FillSyntax.standard(300));

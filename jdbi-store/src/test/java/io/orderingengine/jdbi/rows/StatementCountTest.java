@@ -6,6 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -169,11 +170,11 @@ class StatementCountTest {
 
     Runnable expire(int orders) {
       clock.advance(Duration.ofHours(1));
-      assertThat(engine.orders().expireUnpaid(1_000)).isLessThan(1_000);
+      assertThat(TestMaintenance.expireOrders(engine)).isLessThan(1_000);
       Checkout cart = Checkout.by(ada).item(options.get(0), 1);
       IntStream.range(0, orders).forEach(i -> engine.orders().place(cart).orElseThrow());
       clock.advance(Duration.ofHours(1));
-      return () -> assertThat(engine.orders().expireUnpaid(MANY + 1)).isEqualTo(orders);
+      return () -> assertThat(TestMaintenance.expireOrders(engine)).isEqualTo(orders);
     }
 
     Runnable topUp() {
@@ -270,7 +271,7 @@ class StatementCountTest {
   void statementCountGrowsAtMostLinearlyOnH2() throws SQLException {
     try (var recorder =
         new StatementRecorder(H2Databases.dataSource("mem:statements").getConnection())) {
-      Schema.in(recorder.dataSource()).createIfMissing();
+      Schema.in(recorder.dataSource()).migrate();
       var shop = new Shop(JdbiStore.of(recorder.dataSource()).build());
       Map<String, Cost> costs = costs(shop, () -> new Cost(recorder.count(), 0));
       print("H2", costs);
@@ -318,7 +319,7 @@ class StatementCountTest {
     var roundTrips = new RoundTripCounter();
     try (var proxy = new TcpProxy(port, () -> roundTrips);
         var recorder = new StatementRecorder(server.apply(proxy.port()).getConnection())) {
-      Schema.in(recorder.dataSource()).tablePrefix("statements_").createIfMissing();
+      Schema.in(recorder.dataSource()).tablePrefix("statements_").migrate();
       var shop = new Shop(SchemaTestSupport.store(recorder.dataSource(), "statements_"));
       Map<String, Cost> costs = costs(shop, () -> new Cost(recorder.count(), roundTrips.count()));
       print(name, costs);

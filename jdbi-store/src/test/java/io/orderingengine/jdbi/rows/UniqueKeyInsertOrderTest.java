@@ -59,7 +59,9 @@ class UniqueKeyInsertOrderTest {
     Changes.Builder changes = Changes.builder();
     for (String name : names) {
       changes.insert(
-          Table.COUPONS, new CouponRow(id++, 1, 1, 1, 1, null, null, name, START, START));
+          Table.COUPONS,
+          new CouponRow(
+              id++, 1, 1, 1, 1, null, null, name, START, START, null, 0, null, 0, null, null));
     }
     try {
       store.commit(changes.build());

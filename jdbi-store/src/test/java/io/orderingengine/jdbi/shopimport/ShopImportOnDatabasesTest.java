@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -113,7 +114,7 @@ class ShopImportOnDatabasesTest {
       assertThat(engine.reports().totals(day, day, ZoneId.of("Asia/Seoul")).total())
           .isEqualTo(
               new Totals(2, sales, Money.of(101), Money.ZERO, refunds, Money.ZERO, Amounts.ZERO));
-      assertThat(engine.orders().expireUnpaid(10)).isEqualTo(1);
+      assertThat(TestMaintenance.expireOrders(engine)).isEqualTo(1);
       ProductOptionId red = ProductOptionId.of(51);
       assertThat(engine.catalog().findOption(red).orElseThrow().stock()).isEqualTo(4);
       engine.orders().cancel(paid.id()).orElseThrow();

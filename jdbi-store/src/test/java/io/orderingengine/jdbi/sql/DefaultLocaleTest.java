@@ -33,7 +33,7 @@ class DefaultLocaleTest {
     Locale before = Locale.getDefault();
     try (HikariDataSource pool = TestDatabase.pool(kind.newDatabase())) {
       Locale.setDefault(locale);
-      Schema.in(pool).createIfMissing();
+      Schema.in(pool).migrate();
       return DataFidelityScenario.in(JdbiStore.of(pool).build());
     } finally {
       Locale.setDefault(before);

@@ -9,6 +9,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.jdbi.DatabaseException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -84,7 +85,8 @@ class PacketSizeTest {
         engine.orders().place(cart).orElseThrow();
       }
       clock.advance(Duration.ofHours(1));
-      assertThat(List.of(engine.orders().expireUnpaid(1_000), engine.orders().expireUnpaid(1_000)))
+      assertThat(
+              List.of(TestMaintenance.expireOrders(engine), TestMaintenance.expireOrders(engine)))
           .containsExactly(ORDERS, 0);
       StoreInvariants.assertHolds(store);
     } finally {

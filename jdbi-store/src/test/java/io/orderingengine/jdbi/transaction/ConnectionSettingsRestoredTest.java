@@ -21,6 +21,7 @@ import io.orderingengine.jdbi.fixture.SingleConnectionPool;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.jdbi.fixture.Waits;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.ProductOptionRow;
@@ -306,11 +307,11 @@ class ConnectionSettingsRestoredTest {
           }
         };
     Schema schema = Schema.in(pool).tablePrefix(prefix);
-    schema.createIfMissing();
+    schema.migrate();
     assertUnchanged.run();
     schema.validate();
     assertUnchanged.run();
-    schema.createIfMissing();
+    schema.migrate();
     assertUnchanged.run();
     var store = JdbiStore.of(pool).tablePrefix(prefix).lockTimeout(Duration.ofMillis(100)).build();
     assertUnchanged.run();
@@ -349,7 +350,12 @@ class ConnectionSettingsRestoredTest {
     assertUnchanged.run();
     assertThat(shop.buyTooMany().isAccepted()).as("more mugs than there are").isFalse();
     assertUnchanged.run();
-    assertThat(shop.engine.orders().forUser(shop.user).page(PageRequest.newestFirst(5)).items())
+    assertThat(
+            shop.engine
+                .orders()
+                .forUser(shop.user)
+                .page(OrderQuery.all(), PageRequest.newestFirst(5))
+                .items())
         .isNotEmpty();
     assertUnchanged.run();
     shop.store.reserveIds(7);
@@ -383,8 +389,8 @@ class ConnectionSettingsRestoredTest {
     try (var pool = new HikariDataSource(config)) {
       // On MariaDB and MySQL, create the tables without the read-only pool. On these databases,
       // each CREATE TABLE commits, which makes the connection read-only again.
-      Schema.in(kind == DatabaseKind.POSTGRESQL ? pool : database).createIfMissing();
-      Schema.in(pool).createIfMissing();
+      Schema.in(kind == DatabaseKind.POSTGRESQL ? pool : database).migrate();
+      Schema.in(pool).migrate();
       OrderingStore store = JdbiStore.of(pool).build();
       OrderingStore verificationStore = JdbiStore.of(database).build();
       try (MugShopFixture shop = new MugShopFixture(store)) {

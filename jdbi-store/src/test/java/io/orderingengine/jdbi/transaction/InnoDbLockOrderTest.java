@@ -318,7 +318,7 @@ class InnoDbLockOrderTest {
 
   @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
   void firstPaymentsWaitForOneThatIsRolledBack(DatabaseKind kind) {
-    shop = TransactionalShopFixture.withoutRefundTracking(kind);
+    shop = new TransactionalShopFixture(kind);
     ada = shop.user(0);
     List<Order> orders =
         Stream.generate(() -> shop.engine.orders().place(cart(shop.option(1).id())).orElseThrow())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.CouponExpired;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -123,7 +124,8 @@ class JoinedAdminCallsTest {
     shop = new TransactionalShopFixture(kind);
     shop.engine.balances().topUp(shop.user(0), Money.of(1)).orElseThrow();
     Events events = shop.engine.events();
-    events.deliver(
+    TestMaintenance.tryDeliverEvents(
+        shop.engine,
         Delivery.to(
             event -> {
               throw new IllegalStateException("the broker is down");
@@ -131,7 +133,7 @@ class JoinedAdminCallsTest {
     DelayedEvents failed = events.delayed(PageRequest.oldestFirst(1)).items().get(0);
     assertThat(shop.inTransaction(() -> events.retry(failed))).isTrue();
     assertThat(shop.inTransaction(events::retryAll)).isEqualTo(1);
-    assertThat(events.deliver(Delivery.to(event -> {}))).isPositive();
+    assertThat(TestMaintenance.deliverEvents(shop.engine, Delivery.to(event -> {}))).isPositive();
   }
 
   @OnEachDatabase

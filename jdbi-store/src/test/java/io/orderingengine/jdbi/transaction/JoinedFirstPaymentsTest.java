@@ -25,7 +25,7 @@ class JoinedFirstPaymentsTest {
   private TransactionalShopFixture shop;
 
   private List<Order> openWithOrders(DatabaseKind kind, int count) {
-    shop = TransactionalShopFixture.withoutRefundTracking(kind);
+    shop = new TransactionalShopFixture(kind);
     assertThat(shop.rows(Table.SETTINGS)).isEmpty();
     return Stream.generate(() -> Checkout.by(shop.user(0)).item(shop.option(1).id(), 1))
         .limit(count)

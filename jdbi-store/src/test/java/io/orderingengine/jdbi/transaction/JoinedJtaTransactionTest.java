@@ -60,7 +60,7 @@ class JoinedJtaTransactionTest {
             });
     if (kind == DatabaseKind.H2) { // this pool has a database of its own
       prefix = kind.newPrefix();
-      Schema.in(pool).createIfMissing();
+      Schema.in(pool).migrate();
     } else {
       borrowed = kind.take();
       prefix = borrowed.prefix();

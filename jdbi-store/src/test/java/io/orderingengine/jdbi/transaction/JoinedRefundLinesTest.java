@@ -20,7 +20,7 @@ class JoinedRefundLinesTest {
   void transactionSeesAndCommitsItsRefundLines(DatabaseKind kind) {
     try (var shop = new TransactionalShopFixture(kind)) {
       ProductOptionId mug = shop.option(9).id();
-      Checkout cart = Checkout.by(shop.user(999)).item(mug, 2, Money.of(7));
+      Checkout cart = Checkout.by(shop.user(999)).item(mug, 2).addCharge(mug, Money.of(7));
       OrderId order = shop.otherProcess.orders().checkout(cart).orElseThrow().id();
       List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
 

@@ -3,10 +3,12 @@ package io.orderingengine.jdbi.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceReport;
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.FakeProvider;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -167,7 +169,9 @@ class LockedBacklogTest {
     open(kind);
     run(MaintenanceTask.EVENTS).orElseThrow();
     OrderId locked = place(mug, 5).get(0);
-    var unused = engine.events().deliver(Delivery.to(event -> Integer.parseInt("down")));
+    Delivery failing = Delivery.to(event -> Integer.parseInt("down"));
+    assertThat(TestMaintenance.tryDeliverEvents(engine, failing).deliveredEvents()).isZero();
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(delivered::add));
     clock.advance(Duration.ofSeconds(1));
     lock("event_delay", "subject_id = " + locked);
 

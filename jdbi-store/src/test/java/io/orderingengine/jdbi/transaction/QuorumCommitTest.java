@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -227,20 +228,16 @@ class QuorumCommitTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"accept", "confirm", "report"})
-  @SuppressWarnings("deprecation")
+  @ValueSource(strings = {"accept", "record"})
   void repeatedCommandWithoutAKeyWaits(String command) throws Exception {
-    try (var engine =
-        OrderingEngine.builder().store(shop.store).repayments(command.equals("report")).build()) {
+    try (var engine = OrderingEngine.builder().store(shop.store).build()) {
       Orders orders = engine.orders();
       Order order = orders.place(Checkout.by(shop.user).item(shop.mug, 1)).orElseThrow();
       Supplier<Outcome<Order>> call =
           () ->
-              switch (command) {
-                case "accept" -> orders.acceptUnpaid(order.id());
-                case "confirm" -> orders.confirmPayment(order.id(), "pi_1", order.toPay());
-                default -> orders.reportPayment(order.id(), "pi_1", order.toPay());
-              };
+              command.equals("accept")
+                  ? orders.acceptUnpaid(order.id())
+                  : TestPayments.receive(engine, order.id(), "pi_1", order.toPay().amount());
       leaveUnreplicated(call);
       assertThat(afterStandbyReturns(inBackground(call)).rejection()).isEmpty();
     }

@@ -27,7 +27,7 @@ class ReadOnlyReplicaTest {
       throws Exception {
     var server = PostgreSqlServer.in(data);
     try {
-      Schema.in(server.dataSource()).createIfMissing();
+      Schema.in(server.dataSource()).migrate();
       var shop = new MugShopFixture(JdbiStore.of(server.dataSource()).build());
       Order order = shop.buy("cart-17").orElseThrow();
       shop.close();

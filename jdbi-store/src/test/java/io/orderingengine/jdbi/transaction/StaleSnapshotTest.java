@@ -13,6 +13,7 @@ import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.coupon.CouponAlreadyIssued;
 import io.orderingengine.coupon.CouponAlreadyUsed;
 import io.orderingengine.coupon.CouponId;
@@ -168,9 +169,10 @@ class StaleSnapshotTest {
   }
 
   @OnEachDatabase({MARIADB, MYSQL, MYSQL_PLAIN_URL})
-  void settingStockOverwritesConcurrentChange(DatabaseKind kind) {
+  void settingStockComparesWithConcurrentChange(DatabaseKind kind) {
     open(kind, 1_000, 10);
-    shop.after(() -> otherBuys(cart), () -> engine.catalog().setStock(mug, 5).orElseThrow());
+    shop.after(
+        () -> otherBuys(cart), () -> engine.catalog().compareAndSetStock(mug, 9, 5).orElseThrow());
     assertThat(other.catalog().findOption(mug).orElseThrow().stock()).isEqualTo(5);
   }
 
@@ -205,8 +207,8 @@ class StaleSnapshotTest {
     OrderId id = other.orders().place(cart).orElseThrow().id();
     Outcome<Order> paid =
         shop.after(
-            () -> other.orders().reportPayment(id, "card", Money.of(100)).orElseThrow(),
-            () -> engine.orders().reportPayment(id, "card", Money.of(100)));
+            () -> TestPayments.receive(other, id, "card", 100).orElseThrow(),
+            () -> TestPayments.receive(engine, id, "card", 100));
     assertThat(paid.orElseThrow()).isEqualTo(other.orders().find(id).orElseThrow());
     Outcome<Order> cancelled =
         shop.after(() -> other.orders().cancel(id).orElseThrow(), () -> engine.orders().cancel(id));

@@ -4,7 +4,6 @@ import static io.orderingengine.jdbi.HostConnection.tracking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
@@ -50,14 +49,6 @@ final class TransactionalShopFixture implements AutoCloseable {
 
   TransactionalShopFixture(
       DatabaseKind kind, Duration commandTimeout, UnaryOperator<JdbiStoreBuilder> settings) {
-    this(kind, commandTimeout, settings, () -> OrderingEngine.builder().repayments(true));
-  }
-
-  private TransactionalShopFixture(
-      DatabaseKind kind,
-      Duration commandTimeout,
-      UnaryOperator<JdbiStoreBuilder> settings,
-      Supplier<OrderingEngineBuilder> builders) {
     tables = kind.take();
     DataSource pool = tables.dataSource();
     JdbiStoreBuilder store =
@@ -65,21 +56,15 @@ final class TransactionalShopFixture implements AutoCloseable {
             .tablePrefix(tables.prefix())
             .joining(tracking(() -> TransactionFramework.currentSpringConnection(pool)));
     engine =
-        builders
-            .get()
+        OrderingEngine.builder()
             .store(settings.apply(store).build())
             .commandTimeout(commandTimeout)
             .events(true)
             .build();
-    otherProcess = builders.get().store(tables.open()).commandTimeout(COMMAND_TIMEOUT).build();
+    otherProcess =
+        OrderingEngine.builder().store(tables.open()).commandTimeout(COMMAND_TIMEOUT).build();
     jdbc = new JdbcTemplate(pool);
     transactions = new TransactionTemplate(new DataSourceTransactionManager(pool));
-  }
-
-  /** Returns a shop in which only the first payment turns on refund tracking. */
-  static TransactionalShopFixture withoutRefundTracking(DatabaseKind kind) {
-    return new TransactionalShopFixture(
-        kind, COMMAND_TIMEOUT, UnaryOperator.identity(), OrderingEngine::builder);
   }
 
   /**

@@ -71,10 +71,10 @@ class ImportScenariosTest {
 
   private static void checkCopy(ImportScenario file, OrderingStore store, ImportReport report) {
     assertThat(report.isReady()).as("all was asked before: " + report).isTrue();
-    try (var engine = OrderingEngine.builder().store(store).repayments(true).build()) {
+    try (var engine = OrderingEngine.builder().store(store).build()) {
       ImportedShopAssertions.assertAddUp(engine);
       ImportedShopAssertions.assertBalancesAreReported(engine, store.queries());
-      var shop = new ScenarioEvaluator(engine, report);
+      var shop = new ScenarioEvaluator(engine, store.queries(), report);
       List<String> expected = file.all("then");
       assertThat(expected.stream().map(shop::evaluate).toList()).isEqualTo(expected);
       assertThat(engine.audit()).matches(AuditReport::isClean);

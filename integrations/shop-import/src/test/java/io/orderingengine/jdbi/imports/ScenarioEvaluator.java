@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.imports;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
@@ -10,8 +11,14 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -39,9 +46,11 @@ final class ScenarioEvaluator {
 
   private final Map<String, Function<Matcher, Object>> steps = new HashMap<>();
   private final OrderingEngine engine;
+  private final StoreQueries rows;
   private final ImportReport report;
 
-  ScenarioEvaluator(OrderingEngine engine, ImportReport report) {
+  ScenarioEvaluator(OrderingEngine engine, StoreQueries rows, ImportReport report) {
+    this.rows = rows;
     this.engine = engine;
     this.report = report;
     addRefundSteps();
@@ -74,7 +83,7 @@ final class ScenarioEvaluator {
           return describeRefunds(
               order(words, 3), id -> engine.orders().refundItems(id, List.of(item)));
         });
-    steps.put("owed for order *", words -> money(0, find(order(words, 1)).toReturn().amount()));
+    steps.put("owed for order *", words -> money(0, pendingRefunds(order(words, 1))));
     steps.put("told to return money for order *", words -> yes(isToReturn(words.group(1))));
   }
 
@@ -87,21 +96,22 @@ final class ScenarioEvaluator {
             engine.orders().findByPaymentReference(words.group(1)).map(Order::id).orElse(null));
     steps.put(
         "payment * is reported again for order *",
-        words ->
-            describeRefunds(
-                order(words, 2), id -> engine.orders().confirmPayment(id, words.group(1))));
+        words -> describeRefunds(order(words, 2), id -> payInFull(id, words.group(1))));
     steps.put(
         "payment * of * arrives for order *",
         words -> {
           Money amount = Money.of(number(words, 2));
-          return done(engine.orders().confirmPayment(order(words, 3), words.group(1), amount));
+          return done(
+              engine
+                  .payments()
+                  .record(order(words, 3), PaymentEvent.received(words.group(1), amount)));
         });
     steps.put(
         "payment * pays a new order of user *",
         words -> {
           Checkout cart = Checkout.by(user(words, 2)).item(ProductOptionId.of(1), 1);
           OrderId id = engine.orders().place(cart).orElseThrow().id();
-          return done(engine.orders().confirmPayment(id, words.group(1)));
+          return done(payInFull(id, words.group(1)));
         });
   }
 
@@ -111,11 +121,19 @@ final class ScenarioEvaluator {
     steps.put(
         "order * waits for its shipment",
         words ->
-            yes(engine.orders().find(order(words, 1)).filter(Order::awaitsShipping).isPresent()));
+            yes(
+                engine
+                    .orders()
+                    .find(order(words, 1))
+                    .filter(order -> order.state() == OrderState.AWAITING_SHIPMENT)
+                    .isPresent()));
     steps.put(
         "names in order *",
         words -> names(find(order(words, 1))).collect(Collectors.joining(" + ")));
-    steps.put("expire unpaid orders", words -> engine.orders().expireUnpaid(100));
+    steps.put(
+        "expire unpaid orders",
+        words ->
+            engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders());
   }
 
   private void addSalesSteps() {
@@ -169,14 +187,26 @@ final class ScenarioEvaluator {
     return engine.balances().find(id).orElseThrow().amount().amount();
   }
 
+  private Outcome<Order> payInFull(OrderId id, String paymentId) {
+    return engine.payments().record(id, PaymentEvent.received(paymentId, find(id).paymentAmount()));
+  }
+
+  private long pendingRefunds(OrderId id) {
+    return engine.payments().pendingRefunds(id).stream()
+        .mapToLong(each -> each.amount().amount())
+        .sum();
+  }
+
   private long repayments(OrderId id) {
-    return engine.repayments().of(id).stream().mapToLong(each -> each.amount().amount()).sum();
+    return rows.ofOrders(Table.REPAYMENTS, RowIds.of(id.value())).stream()
+        .mapToLong(RepaymentRow::amount)
+        .sum();
   }
 
   private long returned(String payment, OrderId id) {
-    return engine.repayments().of(id).stream()
+    return rows.ofOrders(Table.REPAYMENTS, RowIds.of(id.value())).stream()
         .filter(each -> each.reference().equals(payment))
-        .mapToLong(each -> each.amount().amount())
+        .mapToLong(RepaymentRow::amount)
         .sum();
   }
 
@@ -217,9 +247,7 @@ final class ScenarioEvaluator {
   }
 
   private Stream<String> allNames() {
-    Stream<Order> orders =
-        Stream.of(OrderStatus.values())
-            .flatMap(status -> Page.stream(ALL, page -> engine.orders().page(status, page)));
+    Stream<Order> orders = Page.stream(ALL, page -> engine.orders().page(OrderQuery.all(), page));
     return Stream.concat(products().map(Product::name), orders.flatMap(ScenarioEvaluator::names));
   }
 

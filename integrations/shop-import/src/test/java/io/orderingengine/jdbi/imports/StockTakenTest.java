@@ -2,6 +2,7 @@ package io.orderingengine.jdbi.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
@@ -37,7 +38,8 @@ class StockTakenTest {
     try (var engine = OrderingEngine.builder().store(store).build()) {
       StockLevel copied = engine.catalog().stockLevel(LAMP).orElseThrow();
       assertThat(engine.audit().drifts()).isEmpty();
-      assertThat(engine.orders().expireUnpaid(10)).isOne();
+      assertThat(engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders())
+          .isOne();
       assertThat(engine.audit().drifts()).isEmpty();
       return List.of(copied, engine.catalog().stockLevel(LAMP).orElseThrow());
     }

@@ -37,7 +37,7 @@ class H2SettingsCheckTest {
   }
 
   private static void assertUsable(DataSource dataSource) {
-    Schema.in(dataSource).createIfMissing();
+    Schema.in(dataSource).migrate();
     SchemaTestSupport.assertTablesUsable(dataSource, "ordering_");
   }
 
@@ -46,7 +46,7 @@ class H2SettingsCheckTest {
    * URL suggested in the message works.
    */
   private static void assertRejected(DataSource dataSource, String reason) {
-    Throwable refusal = catchThrowable(Schema.in(dataSource)::createIfMissing);
+    Throwable refusal = catchThrowable(Schema.in(dataSource)::migrate);
     assertThat(refusal).isInstanceOf(IllegalStateException.class).hasMessageContaining(reason);
     assertThat(catchThrowable(() -> SchemaTestSupport.store(dataSource, "ordering_")))
         .isInstanceOf(IllegalStateException.class)
