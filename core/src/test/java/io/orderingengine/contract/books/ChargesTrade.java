@@ -108,7 +108,7 @@ final class ChargesTrade {
   private void place() {
     Checkout cart = Checkout.by(user).addFee(amount()).addDiscount(amount().times(any(0, 1, 4)));
     for (ProductOptionId option : options.subList(random.nextInt(3), 3)) {
-      cart = cart.item(option, 1 + random.nextInt(7), amount());
+      cart = cart.item(option, 1 + random.nextInt(7)).addCharge(option, amount());
     }
     if (oneIn(3)) {
       var coupon = engine().coupons().create(NewCoupon.percent(any(17, 50, 100), 1));

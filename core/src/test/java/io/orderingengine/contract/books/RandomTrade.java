@@ -122,7 +122,7 @@ final class RandomTrade {
           new Line(
               option.value(), books.prices.get(option), trade.someOf(4), 0, any(List.of(0, 77)));
       lines.add(line);
-      cart = cart.item(option, line.units(), Money.of(line.charge()));
+      cart = cart.item(option, line.units()).addCharge(option, Money.of(line.charge()));
       isPossible &= line.units() <= books.available(option);
     }
     Outcome<Order> placed =
