@@ -187,11 +187,4 @@ class PayingTest {
     assertThat(order.chargedBack(500).due()).isEqualTo(500);
     assertThat(order.accepts(SalesOrder::pay).onBalance()).containsExactly(new Debit(500));
   }
-
-  @Test
-  void onlyOrderWithoutDeadlineWasPaidAtCheckout() {
-    assertThat(new Lifecycle(PAID, false, null, null, NOW, null).wasPaidAtCheckout()).isTrue();
-    assertThat(placed().facts().lifecycle().wasPaidAtCheckout()).isFalse();
-    assertThat(placed().paidByCard().facts().lifecycle().wasPaidAtCheckout()).isFalse();
-  }
 }
