@@ -268,7 +268,7 @@ class ConsoleRoutesTest {
     assertThat(
             status(post("/ordering-engine/act").param("do", "retry-event").param("subject", "x")))
         .isEqualTo(303);
-    assertThat(status(post("/ordering-engine/repayments"))).isEqualTo(303);
+    assertThat(status(post("/ordering-engine/act").param("do", "returned"))).isEqualTo(400);
     assertThat(page("/find?of=customer&orders=x&q=" + user.id())).contains("<h2>Orders</h2>");
   }
 

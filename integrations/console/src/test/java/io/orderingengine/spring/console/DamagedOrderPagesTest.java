@@ -13,6 +13,7 @@ import io.orderingengine.order.TaxRates;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.StoreQueries;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +42,10 @@ final class DamagedOrderPagesTest {
                         if (method.getName().equals("users")) {
                           customersFound.await();
                         }
-                        return withoutLostItem(method.invoke(real, arguments));
+                        // The default snapshot reads its orders through this proxy.
+                        return method.getName().equals("orderSnapshot")
+                            ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                            : withoutLostItem(method.invoke(real, arguments));
                       });
             }
           });

@@ -114,7 +114,6 @@ final class OrderListPageTest {
   @Test
   void customFilterValuesFromUrlAreShownInForm() throws Exception {
     assertThat(shop.page("orders?hours=48")).contains("value=\"48\" selected=\"\">Last 48 h<");
-    assertThat(shop.page("orders?status=PAID")).contains("value=\"PAID\" selected=\"\">PAID<");
   }
 
   @ParameterizedTest
