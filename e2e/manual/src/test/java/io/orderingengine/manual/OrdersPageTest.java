@@ -243,7 +243,7 @@ final class OrdersPageTest {
     Outcome<Order> outcome = byKim.ifVersion(shown.version()).cancel(shown.id());
     // end::conditional[]
     assertThat(outcome.orElseThrow().state()).isEqualTo(OrderState.CANCELLED);
-    assertThat(engine.orders().reasons(shown.id()))
+    assertThat(engine.orders().details(shown.id()).orElseThrow().reasons())
         .extracting(OrderReason::text)
         .containsExactly("kim, ticket 4711");
   }

@@ -17,9 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the table in docs/reference/rejections.md matches each rejection's Javadoc.
- * Deprecated rejections are skipped. Run this test with {@code -Dapi.accept} to regenerate the
- * table.
+ * Checks that the table in docs/reference/rejections.md matches each rejection's Javadoc. Run this
+ * test with {@code -Dapi.accept} to regenerate the table.
  */
 final class RejectionsPageTest {
   private static final Path PAGE = Path.of("..", "..", "docs", "reference", "rejections.md");
@@ -85,7 +84,6 @@ final class RejectionsPageTest {
           files
               .filter(Files::isRegularFile)
               .map(RejectionsPageTest::read)
-              .filter(source -> !source.contains("\n@Deprecated\n"))
               .filter(source -> source.contains("implements Rejection"))
               .map(REJECTION::matcher)
               .filter(Matcher::find)

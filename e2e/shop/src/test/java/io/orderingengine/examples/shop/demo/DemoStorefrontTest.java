@@ -36,7 +36,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Tests the demo's storefront as a script uses it: by its released routes, without CSRF tokens. */
+/** Tests the demo's storefront as a script uses it: without CSRF tokens. */
 final class DemoStorefrontTest {
   private static final Map<String, String> CONTACT =
       Map.of(

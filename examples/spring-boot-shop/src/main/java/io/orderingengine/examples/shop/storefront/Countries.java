@@ -20,10 +20,7 @@ final class Countries {
 
   private Countries() {}
 
-  /**
-   * Accepts an English name, and also a code or a country's own name, which a script or an older
-   * form may send.
-   */
+  /** Accepts an English name, and also a code or a country's own name, which a script may send. */
   static boolean exists(String text) {
     Stream<String> codes =
         ALL.stream().flatMap(country -> Stream.of(country.getCountry(), country.getISO3Country()));

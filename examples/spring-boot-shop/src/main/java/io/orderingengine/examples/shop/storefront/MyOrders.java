@@ -121,10 +121,8 @@ public final class MyOrders {
   /** Returns where the order's refunds have gone, including those that are still being sent. */
   Refunded refunded(Order order) {
     Money pending = Money.ZERO;
-    if (engine.payments().tracksRefunds()) {
-      for (PendingRefund refund : engine.payments().pendingRefunds(order.id())) {
-        pending = pending.plus(refund.amount());
-      }
+    for (PendingRefund refund : engine.payments().pendingRefunds(order.id())) {
+      pending = pending.plus(refund.amount());
     }
     return Refunded.of(own(order).history(order.id()), pending);
   }
