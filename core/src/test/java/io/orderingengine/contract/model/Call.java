@@ -219,6 +219,12 @@ sealed interface Call {
   /** Runs the maintenance task that sends refunds. */
   record SendRefunds(Response response) implements OnSending {}
 
+  /**
+   * Stores the claim of an application's own job on an order's only pending refund. Skips an order
+   * that has had a request or a claim, and a refund with an error.
+   */
+  record StoreClaim(long order, long seconds) implements OnSending {}
+
   /** Retries an order's oldest or newest pending refund. */
   record RetryRefund(long order, boolean isOldest) implements OnSending {}
 

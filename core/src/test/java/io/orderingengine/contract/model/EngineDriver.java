@@ -72,7 +72,7 @@ final class EngineDriver {
     start = clock.instant();
     catalog = new CatalogDriver(engine, numbers);
     payments = new PaymentDriver(engine, numbers);
-    sending = new RefundSendingDriver(engine, numbers);
+    sending = new RefundSendingDriver(engine, store, clock, numbers);
     unpaid = new UnpaidOrderDriver(engine, clock, numbers);
     stored = new StoredRowsDriver(engine, store, clock, numbers);
   }

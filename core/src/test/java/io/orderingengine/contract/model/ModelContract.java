@@ -130,6 +130,7 @@ public abstract class ModelContract {
   private static final List<String> RESULT_KINDS =
       List.of(
           "bad argument",
+          "claimed",
           "confirmed",
           "coupon",
           "debt",

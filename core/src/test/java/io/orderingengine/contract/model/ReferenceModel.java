@@ -568,6 +568,11 @@ class ReferenceModel {
     return !hasUnknownOutcome;
   }
 
+  /** Returns whether a refund that an application's job has claimed has an unknown outcome. */
+  boolean mayHaveSentClaimed() {
+    return true;
+  }
+
   /** Returns whether a retry reuses the previous attempt's idempotency key. */
   boolean reusesKeyOnRetry() {
     return true;

@@ -7,31 +7,42 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.contract.support.FakeProvider.Response;
+import io.orderingengine.contract.support.StoredPayments;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundRequest;
+import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /** Executes refund-sending calls on the real engine. */
 final class RefundSendingDriver {
   private final OrderingEngine engine;
+  private final OrderingStore store;
+  private final Clock clock;
   private final EntityNumbers numbers;
+  private final Set<OrderId> claimed = new HashSet<>();
   private FakeProvider provider;
   private int keys;
 
   /** The results of calls during a running attempt that were not {@code RefundInProgress}. */
   private final List<String> violations = new ArrayList<>();
 
-  RefundSendingDriver(OrderingEngine engine, EntityNumbers numbers) {
+  RefundSendingDriver(
+      OrderingEngine engine, OrderingStore store, Clock clock, EntityNumbers numbers) {
+    this.store = store;
+    this.clock = clock;
     this.engine = engine;
     this.numbers = numbers;
   }
@@ -50,6 +61,8 @@ final class RefundSendingDriver {
       return ResultFormat.NOTHING;
     } else if (call instanceof Call.SendRefunds c) {
       return run(c.response());
+    } else if (call instanceof Call.StoreClaim c) {
+      return claim(id(c.order()), c.seconds());
     } else if (call instanceof Call.RetryRefund c) {
       return onRefund("retried", c.order(), c.isOldest(), engine.payments()::retryRefund);
     } else if (call instanceof Call.ManualRefund c) {
@@ -65,6 +78,18 @@ final class RefundSendingDriver {
           "confirmed", c.order(), c.isOldest(), engine.payments()::confirmRefundNotMade);
     }
     return webhook((Call.RefundWebhook) call);
+  }
+
+  private String claim(OrderId order, long seconds) {
+    List<PendingRefund> pending = engine.payments().pendingRefunds(order);
+    if (pending.size() != 1
+        || pending.get(0).lastError() != null
+        || provider.requests().stream().anyMatch(request -> request.orderId().equals(order))
+        || !claimed.add(order)) {
+      return ResultFormat.NOTHING;
+    }
+    StoredPayments.claimed(store, pending.get(0).id(), clock.instant().plusSeconds(seconds));
+    return ResultFormat.line("claimed", pending());
   }
 
   private Outcome<Order> refundCredit(Call.RefundCredit call, String key) {

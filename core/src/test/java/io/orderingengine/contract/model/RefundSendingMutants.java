@@ -12,6 +12,7 @@ final class RefundSendingMutants {
           new ModelMutant(
               "repeats a request after its key has expired", "NEEDS_OPERATOR", EternalKey::new),
           new ModelMutant("retries a refusal under its key", "request", ReplaysRefusal::new),
+          new ModelMutant("takes a claimed refund for unsent", "OUTCOME_UNKNOWN", TrustsClaim::new),
           new ModelMutant("does not double the backoff", "sent", ConstantBackoff::new),
           new ModelMutant("makes an eleventh attempt", "NEEDS_OPERATOR", ElevenAttempts::new));
 
@@ -47,6 +48,17 @@ final class RefundSendingMutants {
     @Override
     boolean isKeyStillValid(Instant firstAttempt) {
       return true;
+    }
+  }
+
+  private static final class TrustsClaim extends ReferenceModel {
+    TrustsClaim(Instant start, Duration unpaidFor) {
+      super(start, unpaidFor);
+    }
+
+    @Override
+    boolean mayHaveSentClaimed() {
+      return false;
     }
   }
 

@@ -41,6 +41,8 @@ final class RefundSendingRules {
       return ResultFormat.NOTHING;
     } else if (call instanceof Call.SendRefunds c) {
       return run(c.response());
+    } else if (call instanceof Call.StoreClaim c) {
+      return claim(model.rows.orders.get(c.order()), c.seconds());
     } else if (call instanceof Call.RetryRefund c) {
       return onRefund("retried", c.order(), c.isOldest(), this::retry);
     } else if (call instanceof Call.ManualRefund c) {
@@ -204,6 +206,25 @@ final class RefundSendingRules {
   private void record(Order order, PaymentEvent.Type type, String id, long amount) {
     payments.record(
         new Call.RecordEvent(order.id, type, order.payments.get(0).reference, id, amount));
+  }
+
+  /** The job may have sent the refund at any time since it became due. */
+  private String claim(Order order, long seconds) {
+    ModelRefundQueue queue = order == null ? new ModelRefundQueue() : order.pending;
+    if (queue.all.size() != 1
+        || queue.keys > 0
+        || queue.leased != null
+        || queue.all.get(0).hasError) {
+      return ResultFormat.NOTHING;
+    }
+    Pending refund = queue.all.get(0);
+    refund.attempts = 1;
+    refund.retryAt = model.now.plusSeconds(seconds);
+    queue.unknown = model.mayHaveSentClaimed() ? refund : null;
+    queue.unknownSince = refund.since;
+    queue.leased = refund;
+    queue.leasedUntil = refund.retryAt;
+    return ResultFormat.line("claimed", pending());
   }
 
   private String webhook(Call.RefundWebhook c) {

@@ -43,7 +43,7 @@ final class RefundSequenceGenerator {
   }
 
   private void step(long order) {
-    switch (random.nextInt(36)) {
+    switch (random.nextInt(38)) {
       case 0, 1, 2, 3 -> calls.add(new Call.RefundMoney(order, oneOf(5, 10, 10, 40), null));
       case 4 -> calls.add(new Call.Cancel(null, order, null));
       case 5 -> calls.add(received(order, oneOf(110, 130)));
@@ -62,6 +62,7 @@ final class RefundSequenceGenerator {
       case 25 -> calls.add(new Call.RefundCredit(order, null));
       case 26 -> calls.add(new Call.RefundCredit(order, 3L));
       case 27 -> calls.add(new Call.RefundCredit(order, 42L));
+      case 28, 29 -> claim(order);
       default -> send(1, oneOf(0, 59, 60, 299, 300, 300, 3_300, 4_000));
     }
   }
@@ -82,6 +83,13 @@ final class RefundSequenceGenerator {
     if (random.nextInt(3) > 0) {
       calls.add(new Call.SettleAsCredit(order, random.nextBoolean()));
     }
+  }
+
+  /** Adds a refund that a job has claimed, and sometimes outlasts the claim or the refund's key. */
+  private void claim(long order) {
+    calls.add(new Call.RefundMoney(order, 10, null));
+    calls.add(new Call.StoreClaim(order, oneOf(60, 300)));
+    calls.add(new Call.AdvanceClock(oneOf(0, 300, 100_000)));
   }
 
   private void refundInDashboard(long order) {
