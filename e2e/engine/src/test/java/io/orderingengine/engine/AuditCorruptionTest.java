@@ -314,7 +314,7 @@ class AuditCorruptionTest {
   }
 
   private static <R> Stream<TableColumn<R>> checked(Table<R> table) {
-    return table.stored().stream()
+    return table.columns().stream()
         .filter(
             column -> !WITHOUT_MONEY_OR_STOCK.contains(table) && ColumnCorruption.appliesTo(column))
         .filter(column -> !UNCHECKED.containsKey(ColumnCorruption.name(table, column)));

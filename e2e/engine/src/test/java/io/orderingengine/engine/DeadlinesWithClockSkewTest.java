@@ -120,7 +120,7 @@ final class DeadlinesWithClockSkewTest {
 
     correct.orders().cancel(order).orElseThrow();
 
-    assertThat(store.queries().openPayments(order.value()))
+    assertThat(StoreInvariants.rows(store.queries(), Table.OPEN_PAYMENTS))
         .extracting(OpenPaymentRow::checkAt)
         .containsExactly(START);
   }
