@@ -22,6 +22,7 @@ import io.orderingengine.spi.UserRow;
 import io.orderingengine.user.UserId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -288,7 +289,17 @@ public abstract class AuditContract {
         updateDirectly(
             Table.PAYMENTS,
             placed.payment().id(),
-            row -> row.with(PaymentStatus.PAID, StoreContract.START, StoreContract.START)),
+            row ->
+                ColumnValues.with(
+                    Table.PAYMENTS,
+                    row,
+                    Map.of(
+                        "status",
+                        PaymentStatus.PAID,
+                        "paid_at",
+                        StoreContract.START,
+                        "reference",
+                        "card"))),
         drift("number of correct payment statuses of order", order, 0, 1),
         drift("number of payment times of order", order, 1, 0));
   }

@@ -32,7 +32,7 @@ public abstract class BalanceReportContract extends AbstractInvoiceContract {
   private static final Duration UNTIL_MIDNIGHT =
       Duration.between(START, FIRST.plusDays(1).atStartOfDay(ZONE).toInstant());
 
-  /** A decorator that does not forward {@code balanceSums}. */
+  /** A store that inherits the default of {@code balanceSums}. */
   private static final class WithoutSums extends ForwardingStore {
     WithoutSums(OrderingStore store) {
       super(store);

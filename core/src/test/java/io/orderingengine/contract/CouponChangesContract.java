@@ -173,7 +173,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void couponOfLegacyOrderCannotBeChangedIfOrderHasDiscount() {
+  void couponCannotBeChangedIfDiscountedOrderStoresNoOwnDiscount() {
     IssuedCouponId coupon = issued(ada, 100);
     clearOwnDiscountColumn();
     assertThat(apply(coupon).toPay()).isEqualTo(Money.of(900));
@@ -185,7 +185,7 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
-  void couponAppliedToLegacyOrderCanBeRemoved() {
+  void couponAppliedToOrderWithoutStoredOwnDiscountCanBeRemoved() {
     clearOwnDiscountColumn();
     apply(issued(ada, 100));
 

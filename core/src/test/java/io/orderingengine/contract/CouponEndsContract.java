@@ -153,11 +153,11 @@ public abstract class CouponEndsContract extends StoreContract {
   }
 
   /**
-   * Older versions capped a coupon's validity period at the campaign's length when they stored it.
-   * The original period is lost, so such a coupon is treated as valid until the campaign ends.
+   * Some stored coupons have a validity period that was capped at the campaign's length. The
+   * original period is lost, so such a coupon is treated as valid until the campaign ends.
    */
   @Test
-  void legacyCouponGetsNewEndDateIfValidityEqualsCampaignLength() {
+  void storedCouponGetsNewEndDateIfValidityEqualsCampaignLength() {
     long id = store.reserveIds(1);
     long tenDays = Duration.ofDays(10).toMillis() * 1_000;
     var row =

@@ -113,12 +113,9 @@ public abstract class CouponTermsContract extends StoreContract {
     assertThat(created.terms().discountOn(Money.of(29_999))).isEqualTo(Money.ZERO);
   }
 
-  /**
-   * Older versions ignore percentages and minimum order amounts, and read only the fixed discount.
-   * Such coupons store a fixed discount of zero, so that older versions grant no wrong discount.
-   */
+  /** The stored column {@code discount_price} holds only a fixed, unconditional discount. */
   @Test
-  void olderVersionsSeeZeroDiscountIfCouponHasPercentageOrMinimum() {
+  void storedDiscountIsZeroIfCouponHasPercentageOrMinimum() {
     for (NewCoupon coupon :
         new NewCoupon[] {
           NewCoupon.percent(20, 5), NewCoupon.of(Money.of(5), 1).minimumOrder(Money.of(9))

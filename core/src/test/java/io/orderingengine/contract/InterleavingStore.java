@@ -71,7 +71,9 @@ final class InterleavingStore extends SeededBugStore {
           String name = method.getName();
           runPendingCommand(name.equals("ofOrders") ? name + " " + arguments[0] : name);
           try {
-            return method.invoke(store().queries(), arguments);
+            return name.equals("orderSnapshot")
+                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                : method.invoke(store().queries(), arguments);
           } catch (InvocationTargetException failure) {
             throw failure.getCause();
           }

@@ -58,12 +58,13 @@ public abstract class OrderPartsContract extends StoreContract {
     receive(other, sold, name + " first", 100);
     TestPayments.payByCard(engine, sold, name + " second");
     ProductOptionId cup = option(1_190, 5);
+    ReturnedItem returned = ReturnedItem.toStock(mug, 1).fromCustomer();
     for (OrderingEngine each : List.of(other, engine)) {
       Orders orders = each.orders().withReason("asked for");
       String key = name + (each == engine);
       orders.ship(sold, NewShipment.of(mug, 2), "parcel " + key).orElseThrow();
-      orders.exchange(sold, ReturnedItem.toStock(mug, 1), cup, "swap " + key).orElseThrow();
-      orders.refundItems(sold, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+      orders.exchange(sold, returned, cup, "swap " + key).orElseThrow();
+      orders.refundItems(sold, List.of(returned)).orElseThrow();
       orders.asStoreCredit().refund(sold, Money.of(10)).orElseThrow();
     }
     engine.orders().grantRefund(sold, NewRefund.empty().remainingFee(), name).orElseThrow();

@@ -245,10 +245,10 @@ public abstract class OrderQueryContract extends StoreContract {
   }
 
   @Test
-  void couponFilterIncludesLegacyOrdersAndExcludesReturnedCoupons() {
+  void couponFilterIncludesOrdersWithoutCouponIdAndExcludesReturnedCoupons() {
     List<OrderId> ids = new ArrayList<>();
-    OrderingEngine older = engine(new OlderOrdersStore(store), clock);
-    for (OrderingEngine placing : List.of(older, engine, older, engine, engine)) {
+    OrderingEngine withoutId = engine(new NoCouponIdStore(store), clock);
+    for (OrderingEngine placing : List.of(withoutId, engine, withoutId, engine, engine)) {
       UserId user = user(5_000);
       IssuedCouponId mine = engine.coupons().issue(campaigns.get(0), user).orElseThrow().id();
       clock.advance(Duration.ofSeconds(1));
@@ -322,23 +322,25 @@ public abstract class OrderQueryContract extends StoreContract {
     }
   }
 
-  /** A store that inserts orders without {@code coupon_id}, as schema version 5 does. */
-  private static final class OlderOrdersStore extends SeededBugStore {
-    OlderOrdersStore(OrderingStore store) {
+  /**
+   * A store that inserts orders without {@code coupon_id}, as they were stored in schema version 5.
+   */
+  private static final class NoCouponIdStore extends SeededBugStore {
+    NoCouponIdStore(OrderingStore store) {
       super(store);
     }
 
     @Override
     public void commit(Changes changes) {
-      Changes older = changes.withoutInserts(Table.ORDERS);
+      Changes withoutId = changes.withoutInserts(Table.ORDERS);
       for (OrderRow row : changes.inserts(Table.ORDERS)) {
         Object[] values =
             Table.ORDERS.columns().stream()
                 .map(column -> column.name().equals("coupon_id") ? null : column.get(row))
                 .toArray();
-        older = older.with(Table.ORDERS, Table.ORDERS.row(values));
+        withoutId = withoutId.with(Table.ORDERS, Table.ORDERS.row(values));
       }
-      store().commit(older);
+      store().commit(withoutId);
     }
   }
 }

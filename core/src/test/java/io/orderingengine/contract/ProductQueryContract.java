@@ -299,13 +299,13 @@ public abstract class ProductQueryContract extends StoreContract {
   }
 
   @Test
-  void olderProductSearchDoesNotAnswerHighestPrice() {
+  void searchProductsIsNotAskedForHighestPrice() {
     InvocationHandler alwaysNewest =
         (proxy, method, arguments) ->
             method.getName().equals("searchProducts")
                 ? new ProductSearchRows(store.queries().products(new Keyset(true, null, 20)), 3)
                 : method.invoke(store.queries(), arguments);
-    OrderingStore older =
+    OrderingStore ignoringSort =
         new ForwardingStore(store) {
           @Override
           public StoreQueries queries() {
@@ -317,7 +317,7 @@ public abstract class ProductQueryContract extends StoreContract {
           @Override
           public void close() {}
         };
-    try (OrderingEngine other = engine(older, clock)) {
+    try (OrderingEngine other = engine(ignoringSort, clock)) {
       assertHighestPriceFirst(other.catalog());
     }
   }

@@ -9,6 +9,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -202,10 +204,14 @@ final class RaceFixturesTest {
 
   @Test
   void raceFailsWhenRejectedPurchaseStoresAnOrder() {
+    var isFirst = new AtomicBoolean(true);
     ServiceCall<Order> service =
         buyer -> {
-          buy(buyer).orElseThrow();
-          throw new SoldOutException();
+          Order order = buy(buyer).orElseThrow();
+          if (isFirst.getAndSet(false)) {
+            throw new SoldOutException();
+          }
+          return order;
         };
     assertThatExceptionOfType(AssertionError.class)
         .isThrownBy(
@@ -229,16 +235,22 @@ final class RaceFixturesTest {
   @Test
   void mismatchBetweenReturnedAndStoredCouponsIsDetected() {
     ServiceCall<IssuedCoupon> claim = claim(2);
-    try (TestShop other = TestShop.open()) {
-      IssuedCoupon foreign = other.coupon(other.user("Bob", 0), 5);
-      ServiceCall<IssuedCoupon> service =
-          user -> {
-            assertThat(claim.call(user).userId()).isEqualTo(user.id());
-            return foreign;
-          };
-      assertThatExceptionOfType(AssertionError.class)
-          .isThrownBy(() -> shop.race(2).run(service))
-          .withMessageContainingAll("more than once", "is not stored", "no call returned it");
-    }
+    ServiceCall<IssuedCoupon> service = user -> withUnknownId(claim.call(user));
+    assertThatExceptionOfType(AssertionError.class)
+        .isThrownBy(() -> shop.race(2).run(service))
+        .withMessageContainingAll("more than once", "is not stored", "no call returned it");
+  }
+
+  private static IssuedCoupon withUnknownId(IssuedCoupon coupon) {
+    return new IssuedCoupon(
+        IssuedCouponId.of(987_654_321),
+        coupon.userId(),
+        coupon.couponId(),
+        coupon.status(),
+        coupon.usedAt(),
+        coupon.expiresAt(),
+        coupon.createdAt(),
+        coupon.name(),
+        coupon.terms());
   }
 }

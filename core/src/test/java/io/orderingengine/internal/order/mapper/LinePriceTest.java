@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The model and the released row each have a copy of the formula for the price of units. */
+/** The model and the row each have a copy of the formula for the price of units. */
 class LinePriceTest {
   @Test
   void decodedLineHasSamePriceAsItsRow() {

@@ -21,7 +21,7 @@ class CollectionTest {
   }
 
   private static TestOrder creditedInFull() {
-    return placed().paidByCard().shipped().refundingAsCredit(true).refunds(3_000);
+    return placed().paidByCard().shipped().refundingAsCredit().refunds(3_000);
   }
 
   @Test

@@ -132,7 +132,7 @@ class OpenPaymentsTest {
   }
 
   @Test
-  void checkThatOlderProcessLeftDueOnInvoiceIsPostponed() {
+  void storedCheckThatIsDueOnInvoiceIsPostponed() {
     TestOrder order = open(placed()).given(facts -> facts.with(facts.lifecycle().accepted(NOW)));
     assertThat(claim(order.at(DEADLINE))).isEmpty();
     assertThat(checkAt(order)).isEqualTo(Require.LAST);

@@ -179,7 +179,7 @@ class SettlementTest {
 
   @Test
   void chargebackOfRefundedPaymentIsDueOnCancelledOrder() {
-    TestOrder order = placed().paidByCard().cancelled().chargedBack(3_000);
+    TestOrder order = placed().paidByCard().cancelled().sendsRefunds().chargedBack(3_000);
     assertThat(order.due()).isEqualTo(3_000);
     assertThat(order.state()).isEqualTo(OrderState.CANCELLED);
     order.accepts(SalesOrder::writeOff);
@@ -203,7 +203,7 @@ class SettlementTest {
 
   @Test
   void storeCreditReplacesProviderRefundAndCountsAsRefunded() {
-    TestOrder order = placed().paidByCard().refundingAsCredit(true).refunds(1_000);
+    TestOrder order = placed().paidByCard().refundingAsCredit().refunds(1_000);
     assertThat(storeCredits(order)).containsExactly(1_000L);
     assertThat(order.pending()).isEmpty();
     assertThat(order.chargedBack(3_000).due()).isEqualTo(3_000);
@@ -212,7 +212,7 @@ class SettlementTest {
   @Test
   void refundsThatArePendingAreNotTurnedIntoStoreCredit() {
     TestOrder order =
-        placed().withPoints(500).paidByCard().refunds(1_000).refundingAsCredit(true).cancelled();
+        placed().withPoints(500).paidByCard().refunds(1_000).refundingAsCredit().cancelled();
     assertThat(storeCredits(order)).containsExactly(1_500L);
     assertThat(order.onBalance()).contains(new Credit(500));
     assertThat(order.pending()).containsExactly(new Pending(CARD, 1_000, REFUND));
@@ -220,7 +220,7 @@ class SettlementTest {
 
   @Test
   void storeCreditIsAtMostWhatWasGranted() {
-    TestOrder order = placed().paidByCard().refundingAsCredit(true);
+    TestOrder order = placed().paidByCard().refundingAsCredit();
     SalesOrder change = order.begin();
     assertThat(change.record(PaymentEvent.received(OTHER_CARD, Money.of(500)))).isNull();
     assertThat(change.refund(Money.of(1_000))).isNull();
@@ -232,18 +232,14 @@ class SettlementTest {
   @Test
   void storeCreditIsTakenFromEachPayment() {
     TestOrder order =
-        placed()
-            .receives(CARD, 2_000)
-            .receives(OTHER_CARD, 1_000)
-            .refundingAsCredit(true)
-            .cancelled();
+        placed().receives(CARD, 2_000).receives(OTHER_CARD, 1_000).refundingAsCredit().cancelled();
     assertThat(storeCredits(order)).containsExactly(2_000L, 1_000L);
     assertThat(order.pending()).isEmpty();
   }
 
   @Test
   void creditThatIsNeededOnlyInPartIsUndoneAndItsRestCreditedAgain() {
-    TestOrder order = placed().paidByCard().refundingAsCredit(true).refunds(1_000).refunds(400);
+    TestOrder order = placed().paidByCard().refundingAsCredit().refunds(1_000).refunds(400);
     SalesOrder change = order.begin();
     assertThat(change.refundStoreCredit(1_100, entry -> true, () -> 99)).isNull();
     order.end(change);
@@ -260,15 +256,14 @@ class SettlementTest {
 
   @Test
   void refundDuringAWonDisputeIsNoOverpayment() {
-    TestOrder order = placed().paidByCard().receives(OTHER_CARD, 700);
-    order.refundingAsCredit(false).chargedBack(3_000).refunds(500);
+    TestOrder order = placed().paidByCard().receives(OTHER_CARD, 700).sendsRefunds();
+    order.chargedBack(3_000).refunds(500);
     assertThat(order.reinstated(3_000).pending()).containsExactly(new Pending(CARD, 500, REFUND));
   }
 
   @Test
   void onlyRefundsAndCancellationsBecomeStoreCredit() {
-    TestOrder order =
-        placed().receives(CARD, 1_000).refundingAsCredit(true).accepts(SalesOrder::pay);
+    TestOrder order = placed().receives(CARD, 1_000).refundingAsCredit().accepts(SalesOrder::pay);
     assertThat(order.onBalance()).containsExactly(new Debit(3_000));
     assertThat(order.pending()).containsExactly(new Pending(CARD, 1_000, UNUSABLE_PAYMENT));
   }

@@ -130,8 +130,8 @@ final class TestOrder {
     return this;
   }
 
-  TestOrder refundingAsCredit(boolean next) {
-    asCredit = next;
+  TestOrder refundingAsCredit() {
+    asCredit = true;
     return this;
   }
 
@@ -190,6 +190,17 @@ final class TestOrder {
 
   TestOrder receives(String paymentId, long total) {
     return records(PaymentEvent.received(paymentId, Money.of(total)));
+  }
+
+  /** Marks the pending refunds as sent, without the provider's ids. */
+  TestOrder sendsRefunds() {
+    return runs(
+        order ->
+            order
+                .ledger()
+                .refunds()
+                .filter(ProviderRefund::isPending)
+                .forEach(refund -> refund.markSent(null, NOW)));
   }
 
   TestOrder chargedBack(long amount) {

@@ -145,7 +145,7 @@ class WaiversAndWriteOffsTest {
         placed()
             .paidByCard()
             .shipped()
-            .refundingAsCredit(true)
+            .refundingAsCredit()
             .refunds(3_000)
             .refundedInDashboard(600)
             .accepts(SalesOrder::writeOff)
