@@ -46,11 +46,13 @@ public abstract class OrderPartsContract extends StoreContract {
     UserId ada = user(0);
     ProductOptionId mug = option(1_190, 20);
     OrderId replaced = engine.orders().place(cart(ada, mug, 1)).orElseThrow().id();
+    ProductOptionId book = option(1_070, 5);
     Checkout cart =
         cart(ada, mug, 4)
+            .item(book, 1)
             .addFee(Money.of(595))
             .metadata("city", "Leeds")
-            .tax(TaxRates.percentIncluded(19))
+            .tax(TaxRates.percentIncluded(19).percentFor(book, 7))
             .replacing(replaced);
     OrderId sold = engine.orders().place(cart).orElseThrow().id();
     other.payments().open(sold, name + " first").orElseThrow();
@@ -89,7 +91,7 @@ public abstract class OrderPartsContract extends StoreContract {
       trade(other, "b").forEach(order -> wanted.add(order.value()));
     }
     reopen();
-    tables().forEach(table -> assertRowsOf(table, wanted));
+    assertThat(tables()).allSatisfy(table -> assertRowsOf(table, wanted));
   }
 
   private <R extends OrderFactRow> void assertRowsOf(Table<R> table, List<Long> orders) {
