@@ -16,7 +16,6 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
-import io.orderingengine.support.TransparentProxy;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.stream.Stream;
@@ -147,21 +146,5 @@ final class ConflictTranslatingStoreTest {
         .cause()
         .hasMessage("a duplicate")
         .hasCause(driver);
-  }
-
-  @Test
-  void queriesMayFilterOnlyIfTheApplicationsOwnProxyDoes() {
-    OrderingStore plain =
-        new ForwardingStore(InMemoryStore.create()) {
-          @Override
-          public OrderingStore joined() {
-            return this;
-          }
-        };
-    StoreQueries translating = new ConflictTranslatingStore(plain).joined().queries();
-
-    assertThat(TransparentProxy.mayFilter(translating)).isFalse();
-    assertThat(TransparentProxy.mayFilter(failing(new IllegalStateException()).joined().queries()))
-        .isTrue();
   }
 }

@@ -33,7 +33,8 @@ class GrafanaDashboardTest {
       new EventMetrics(new EventBacklog(engine, Clock.systemUTC())).bindTo(registry);
       var listener = new CommandMetrics(registry);
       listener.commandEnded(
-          new EndedCommand("order", null, null, Duration.ofMillis(2), Duration.ofMillis(1), 2));
+          new EndedCommand(
+              "order", null, null, Duration.ofMillis(2), Duration.ofMillis(1), 2, null, null));
       listener.groupEnded(1);
       return registry.scrape();
     }
