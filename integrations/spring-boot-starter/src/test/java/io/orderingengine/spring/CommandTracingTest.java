@@ -34,6 +34,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -103,7 +104,8 @@ class CommandTracingTest {
         .run(
             context -> {
               OrderingEngine engine = context.getBean(OrderingEngine.class);
-              UserId user = engine.users().register(NewUser.named(SECRET)).orElseThrow().id();
+              NewUser ada = NewUser.named(SECRET).openingBalance(Money.of(1));
+              UserId user = engine.users().register(ada).orElseThrow().id();
               Checkout cart =
                   Checkout.by(user).item(ShopFixtures.over(engine).product("Mug", 1, 9).id(), 1);
               Context.root().with(request).wrap(() -> buy(engine.orders(), cart)).run();
@@ -115,7 +117,7 @@ class CommandTracingTest {
         .containsExactly(
             "ordering-engine order ACCEPTED",
             "ordering-engine pay INSUFFICIENT_BALANCE",
-            "ordering-engine order INSUFFICIENT_BALANCE",
+            "ordering-engine order ACCEPTED",
             "ordering-engine order IllegalStateException");
     assertThat(spans)
         .map(span -> span.getStatus().getStatusCode() == StatusCode.ERROR)
@@ -275,7 +277,7 @@ class CommandTracingTest {
   }
 
   private void buy(Orders orders, Checkout cart) {
-    OrderId id = orders.place(cart).orElseThrow().id();
+    OrderId id = orders.place(cart.addFee(Money.of(1))).orElseThrow().id();
     assertThat(orders.forUser(cart.userId()).pay(id).isAccepted()).isFalse();
     assertThat(orders.checkoutAsync(cart)).succeedsWithin(Duration.ofMinutes(1));
     fails = true;
