@@ -37,14 +37,11 @@ final class ApiLayoutTest {
           "checkoutAsync",
           "count",
           "dryRun",
-          "exchanges",
           "findByExternalId",
           "findByPaymentReference",
           "ifVersion",
           "metadata",
           "payWithCoupon",
-          "preview",
-          "reasons",
           "refundItems",
           "refunds",
           "removeCoupon",
@@ -74,48 +71,13 @@ final class ApiLayoutTest {
             .distinct()
             .toList();
 
-    assertThat(
-            Stream.of(Orders.class.getMethods())
-                .filter(method -> !PublishedTypes.isDeprecated(method))
-                .map(Method::getName)
-                .distinct())
+    assertThat(Stream.of(Orders.class.getMethods()).map(Method::getName).distinct())
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(inTable.stream(), RARE.stream()).toList());
   }
 
-  @Test
-  void deprecatedMembersComeLast() {
-    List<Path> sources =
-        Stream.of("core", "in-memory-store", "jdbi-store", "integrations")
-            .flatMap(ApiLayoutTest::mainSources)
-            .toList();
-
-    assertThat(sources).contains(ORDERS);
-    assertThat(sources.stream().filter(ApiLayoutTest::hasLiveMemberAfterDeprecated)).isEmpty();
-  }
-
   private static List<String> calls() {
     return CALL_CELL.matcher(read(ORDERS)).results().map(cell -> cell.group(1)).toList();
-  }
-
-  private static boolean hasLiveMemberAfterDeprecated(Path source) {
-    return BETWEEN_MEMBERS
-        .splitAsStream(read(source))
-        .filter(member -> !member.lines().allMatch(line -> line.startsWith("  //")))
-        .map(member -> member.contains("\n  @Deprecated") || member.startsWith("  @Deprecated"))
-        .dropWhile(isDeprecated -> !isDeprecated)
-        .anyMatch(isDeprecated -> !isDeprecated);
-  }
-
-  private static Stream<Path> mainSources(String folder) {
-    try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
-      return files
-          .filter(file -> file.toString().replace('\\', '/').matches(".*/src/main/.*\\.java"))
-          .toList()
-          .stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static String read(Path file) {
@@ -130,7 +92,6 @@ final class ApiLayoutTest {
   void firstSentenceSaysWhatACallDoes() {
     for (Path source : List.of(ORDERS, ORDERS.resolveSibling("UserOrders.java"))) {
       assertThat(BETWEEN_MEMBERS.splitAsStream(read(source)))
-          .filteredOn(member -> !member.contains("@Deprecated"))
           .isNotEmpty()
           .noneMatch(member -> member.contains("* Runs {@link"));
     }

@@ -69,7 +69,6 @@ final class InputEqualityTest {
   }
 
   /** Returns new instances, which all differ from each other. */
-  @SuppressWarnings("deprecation") // only deprecated setters reach some fields
   private static List<Object> inputs() {
     Checkout cart = Checkout.by(UserId.of(1)).item(MUG, 1);
     NewUser user = NewUser.named("Ada");
@@ -99,8 +98,6 @@ final class InputEqualityTest {
         cart.addDiscount(MUG, FIVE),
         cart.addCharge(MUG, FIVE),
         cart.addFee(FIVE),
-        cart.expectTotal(FIVE),
-        cart.addCharge(MUG, FIVE).charge(MUG, FIVE),
         cart.fromBalance(FIVE),
         cart.expectPayment(FIVE),
         cart.externalId("x"),

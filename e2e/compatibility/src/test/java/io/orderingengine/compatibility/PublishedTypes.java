@@ -12,8 +12,6 @@ import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReader;
 import java.lang.module.ModuleReference;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.nio.file.Path;
@@ -25,7 +23,7 @@ import java.util.stream.Stream;
 final class PublishedTypes {
   private PublishedTypes() {}
 
-  static Stream<Class<?>> all() {
+  private static Stream<Class<?>> all() {
     return Stream.of(OrderingEngine.class, InMemoryStore.class, ShopImport.class, JdbiStore.class)
         .flatMap(type -> ModuleFinder.of(location(type)).findAll().stream())
         .flatMap(module -> typesOf(module).stream());
@@ -34,15 +32,6 @@ final class PublishedTypes {
   /** Returns the types outside the store SPI. */
   static Stream<Class<?>> forApplications() {
     return all().filter(type -> !type.getPackageName().equals("io.orderingengine.spi"));
-  }
-
-  /**
-   * Returns whether a type or member is deprecated. Members of a deprecated type count as
-   * deprecated.
-   */
-  static boolean isDeprecated(AnnotatedElement element) {
-    return element.isAnnotationPresent(Deprecated.class)
-        || (element instanceof Member member && isDeprecated(member.getDeclaringClass()));
   }
 
   private static Path location(Class<?> type) {

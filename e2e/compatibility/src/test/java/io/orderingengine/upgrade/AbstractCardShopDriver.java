@@ -11,7 +11,6 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.imports.ShopImport;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
@@ -20,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 
 /** Implements the methods of {@link CardShopDriver} that are the same for both payment APIs. */
@@ -28,14 +28,17 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   private final OrderingStore store;
   private Checkout cart;
 
-  /** Creates or upgrades the tables, and starts an engine. */
+  /** Creates or upgrades the tables, and starts an engine without a refund handler. */
   AbstractCardShopDriver(DataSource database, Clock clock, boolean repayments) {
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     Schema.in(database).validate();
     store = JdbiStore.of(database).build();
     var builder = OrderingEngine.builder().store(store).clock(clock).events(true);
     builder.commandTimeout(Duration.ofMinutes(1));
-    engine = (repayments ? builder.repayments(true) : builder).build();
+    if (repayments) {
+      RemovedCalls.call(builder, "repayments", true);
+    }
+    engine = builder.build();
   }
 
   private Checkout cart() {
@@ -60,13 +63,15 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   }
 
   @Override
-  public void checkout() {
-    engine.orders().checkout(cart()).orElseThrow();
+  public long checkout(String key) {
+    return engine.orders().checkout(cart(), key).orElseThrow().id().value();
   }
 
   @Override
   public void confirm(FakeCardProvider.Webhook payment) {
-    engine.orders().confirmPayment(OrderId.of(payment.order()), payment.payment()).orElseThrow();
+    RemovedCalls.command(
+            engine.orders(), "confirmPayment", OrderId.of(payment.order()), payment.payment())
+        .orElseThrow();
   }
 
   @Override
@@ -91,22 +96,6 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   }
 
   @Override
-  public void adjustStock(long option, long units) {
-    engine.catalog().adjustStock(ProductOptionId.of(option), units).orElseThrow();
-  }
-
-  @Override
-  public long reserved(long option) {
-    return engine.catalog().stockLevel(ProductOptionId.of(option)).orElseThrow().reserved();
-  }
-
-  @Override
-  public boolean claim(long order) {
-    long id = engine.repayments().next(FakeCardProvider.paymentOf(order)).orElseThrow().id();
-    return engine.repayments().claim(id, Duration.ofMinutes(5));
-  }
-
-  @Override
   public long toPay(long order) {
     return engine.orders().find(OrderId.of(order)).orElseThrow().toPay().amount();
   }
@@ -117,14 +106,28 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   }
 
   @Override
-  public void deliverEvents() {
-    MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(event -> {}));
-    engine.maintenance().runOnce(MaintenanceTask.EVENTS).orElseThrow();
+  public List<String> deliverEvents(long order) {
+    List<String> types = new CopyOnWriteArrayList<>();
+    MaintenanceSettings.of(engine.maintenance())
+        .eventDelivery(
+            Delivery.to(
+                event -> {
+                  if (OrderId.of(order).equals(event.orderId())) {
+                    types.add(event.type().name());
+                  }
+                }));
+    boolean hasMore;
+    do {
+      hasMore = engine.maintenance().runOnce(MaintenanceTask.EVENTS).orElseThrow().hasMore();
+    } while (hasMore);
+    return types;
   }
 
   @Override
-  public List<String> reasons(long order) {
-    return engine.orders().reasons(OrderId.of(order)).stream().map(OrderReason::text).toList();
+  public long pendingRefundAmount(long order) {
+    return engine.payments().pendingRefunds(OrderId.of(order)).stream()
+        .mapToLong(each -> each.amount().amount())
+        .sum();
   }
 
   @Override

@@ -5,7 +5,7 @@ import javax.sql.DataSource;
 
 /**
  * Drives a shop that sells mugs paid by card. The interface uses no engine types, so that a test
- * can drive several engine versions in one JVM. See {@link ReleasedJarsClassLoader#start}.
+ * can drive several engine versions in one JVM. See {@link Release#start}.
  */
 public interface CardShopDriver extends AutoCloseable {
   long PRICE = 1_000;
@@ -16,10 +16,10 @@ public interface CardShopDriver extends AutoCloseable {
   /** Places an order for one mug, and returns the order's id. */
   long place();
 
-  /** Buys one mug, paid from the user's balance. */
-  void checkout();
+  /** Buys one mug from the balance, and returns the id of the order. */
+  long checkout(String key);
 
-  /** Records a payment with {@code confirmPayment}, like a shop that does not track refunds. */
+  /** Records a payment with {@code confirmPayment}, which only earlier releases have. */
   void confirm(FakeCardProvider.Webhook payment);
 
   void report(FakeCardProvider.Webhook webhook);
@@ -36,18 +36,8 @@ public interface CardShopDriver extends AutoCloseable {
   /** Refunds one unit of an order, and restocks it. */
   void refundUnit(long order, long option);
 
-  void adjustStock(long option, long units);
-
-  long reserved(long option);
-
   /** Runs the refund job once. */
   void sendRefunds(FakeCardProvider provider);
-
-  /**
-   * Tries to claim an order's next pending refund for five minutes, and returns whether it
-   * succeeded.
-   */
-  boolean claim(long order);
 
   long toPay(long order);
 
@@ -56,10 +46,8 @@ public interface CardShopDriver extends AutoCloseable {
 
   void expireOrders();
 
-  /** Delivers the pending events to a handler that ignores them. */
-  void deliverEvents();
-
-  List<String> reasons(long order);
+  /** Delivers the waiting events, and returns the types of those that concern the order. */
+  List<String> deliverEvents(long order);
 
   List<String> drifts();
 

@@ -33,11 +33,7 @@ class ClosedOrderMarkTest {
   @Tag("everything")
   void changeByVersion7ReopensAWrittenOffOrder() throws Exception {
     DataSource database = H2Databases.inMemory();
-    try (OrderingEngine engine = Version6ShopDriver.engine(database, Clock.systemUTC()).build();
-        var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_7.folder);
-        AutoCloseable older =
-            ReportsAfterUpgradeTest.older(
-                classes, ApiVersion.LEDGER, database, Clock.systemUTC(), false)) {
+    try (OrderingEngine engine = Version6ShopDriver.engine(database, Clock.systemUTC()).build()) {
       OrderId order = chargedBack(engine, "pi");
       engine.payments().writeOff(order).orElseThrow();
       assertThat(TestSql.query(database, MARKS)).containsExactly(order.toString());
@@ -45,7 +41,7 @@ class ClosedOrderMarkTest {
       var reversal =
           new ShopFacade.Call(
               ShopFacade.Operation.REVERSED, order.value(), 0, 0, 10, "pi", "dp_2", null);
-      assertThat(((ShopFacade) older).run(reversal)).isTrue();
+      runOn(Release.VERSION_7, database, reversal);
 
       assertThat(engine.reports().openWork().reversedOrders()).isOne();
       assertThat(engine.audit().drifts()).isEmpty();
@@ -58,10 +54,6 @@ class ClosedOrderMarkTest {
   @Tag("everything")
   void documentedUpdateRevealsChargebacksThatVersion6Recorded(DatabaseKind kind) throws Exception {
     try (HikariDataSource database = TestDatabase.pool(kind.newDatabase());
-        var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.folder);
-        AutoCloseable older =
-            ReportsAfterUpgradeTest.older(
-                classes, ApiVersion.LEDGER, database, Clock.systemUTC(), false);
         OrderingEngine engine = Version6ShopDriver.engine(database, Clock.systemUTC()).build()) {
       OrderId hidden = chargedBack(engine, "pi_1");
       var again =
@@ -69,7 +61,7 @@ class ClosedOrderMarkTest {
               ShopFacade.Operation.REVERSED, hidden.value(), 0, 0, 10, "pi_1", "dp_2", null);
       engine.orders().payFromBalance(hidden, Money.of(50)).orElseThrow();
       engine.payments().writeOff(chargedBack(engine, "pi_2")).orElseThrow();
-      assertThat(((ShopFacade) older).run(again)).isTrue();
+      runOn(Release.VERSION_6, database, again);
       assertThat(engine.reports().openWork().reversedOrders()).isZero();
       assertThat(engine.audit().drifts()).singleElement().asString().contains("open work hidden");
 
@@ -101,12 +93,11 @@ class ClosedOrderMarkTest {
       soakOnly = DatabaseKind.MARIADB)
   @Tag("everything")
   void upgradeMarksOnlyOrdersWithoutOpenWork(DatabaseKind kind) throws Exception {
-    try (HikariDataSource database = TestDatabase.pool(kind.newDatabase());
-        var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_7.folder)) {
+    try (HikariDataSource database = TestDatabase.pool(kind.newDatabase())) {
       var life = new RandomShopActivity(Long.getLong("books.from", 1), ClockMode.TICKING);
       try (AutoCloseable older =
           ReportsAfterUpgradeTest.older(
-              classes, ApiVersion.LEDGER, database, life.clock(), life.sharesRefunds())) {
+              Release.VERSION_7, ApiVersion.LEDGER, database, life.clock(), life.sharesRefunds())) {
         for (int i = 0; i < 600; i++) {
           life.step(List.of((ShopFacade) older), ApiVersion.VERSION_7);
         }
@@ -131,5 +122,14 @@ class ClosedOrderMarkTest {
         .record(order, PaymentEvent.reversed(payment, "dp_" + payment, Money.of(50)))
         .orElseThrow();
     return order;
+  }
+
+  private static void runOn(Release release, DataSource database, ShopFacade.Call call)
+      throws Exception {
+    try (AutoCloseable older =
+        ReportsAfterUpgradeTest.older(
+            release, ApiVersion.LEDGER, database, Clock.systemUTC(), false)) {
+      assertThat(((ShopFacade) older).run(call)).isTrue();
+    }
   }
 }

@@ -26,7 +26,6 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -40,28 +39,39 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("everything")
 class KeysAfterUpgradeTest {
-  /** Versions 5 and 6 lack {@link Outcome#wasReplayed()}. */
+  /** Versions 4 to 6 lack {@link Outcome#wasReplayed()}. */
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"VERSION_5", "VERSION_6"})
-  void callsOfEarlierReleaseAreReplayed(CompatibleRelease release) throws Exception {
+      names = {"VERSION_4", "VERSION_5", "VERSION_6"})
+  void callsOfEarlierReleaseAreReplayed(Release release) {
     DataSource database = DatabaseKind.H2.newDatabase();
-    assertThat(ReleasedJarsClassLoader.run(release.folder, KeyedCalls.class, database, () -> {}))
+    assertThat(release.run(KeyedCalls.class, database))
         .as("calls that the earlier release executed")
         .isNotEmpty();
 
-    assertThat(new KeyedCalls().apply(database, () -> {})).as("calls executed again").isEmpty();
+    assertThat(new KeyedCalls().apply(database)).as("calls executed again").isEmpty();
   }
 
   @Test
-  void shipmentThatAlreadyLeftIsReplayed() throws Exception {
+  void previousReleaseReplaysCallsOfThisVersion() {
     DataSource database = DatabaseKind.H2.newDatabase();
-    String folder = CompatibleRelease.VERSION_8.folder;
-    assertThat(ReleasedJarsClassLoader.run(folder, LateShipment.class, database, () -> {}))
-        .contains("ship rest");
 
-    assertThat(new LateShipment().apply(database, () -> {})).as("calls executed again").isEmpty();
+    assertThat(new KeyedCalls().apply(database))
+        .as("calls that this version executed")
+        .isNotEmpty();
+    assertThat(Release.PREVIOUS.run(KeyedCalls.class, database))
+        .as("calls executed again")
+        .isEmpty();
+  }
+
+  @Test
+  void shipmentThatAlreadyLeftIsReplayed() {
+    DataSource database = DatabaseKind.H2.newDatabase();
+
+    assertThat(Release.VERSION_8.run(LateShipment.class, database)).contains("ship rest");
+
+    assertThat(new LateShipment().apply(database)).as("calls executed again").isEmpty();
   }
 
   /** Makes the keyed calls with {@link NewShipment#alreadyLeft()}, which older releases lack. */
@@ -73,13 +83,13 @@ class KeysAfterUpgradeTest {
   }
 
   /** Calls each command that takes a key, and returns the keys of those that were not replayed. */
-  public static class KeyedCalls implements BiFunction<DataSource, Runnable, List<String>> {
+  public static class KeyedCalls implements Function<DataSource, List<String>> {
     private static final Money TEN = Money.of(10);
 
     private final List<String> executed = new ArrayList<>();
 
     @Override
-    public List<String> apply(DataSource database, Runnable upgrade) {
+    public List<String> apply(DataSource database) {
       Schema.in(database).migrate();
       try (OrderingEngine engine =
           OrderingEngine.builder().store(JdbiStore.of(database).build()).build()) {
@@ -100,14 +110,12 @@ class KeysAfterUpgradeTest {
       return ada;
     }
 
-    @SuppressWarnings("deprecation") // keys of setStock are stored too
     private ProductOptionId addProduct(Catalog catalog) {
       NewProduct red = NewProduct.of("Acme", "Mug").option("red", TEN, 1);
-      NewProductOption blue = NewProductOption.of("blue", TEN, 1);
+      NewProductOption blue = NewProductOption.of("blue", Money.of(100), 50);
       ProductId product = call("add", key -> catalog.add(red, key)).id();
       ProductOptionId mug = call("add option", key -> catalog.addOption(product, blue, key)).id();
-      call("change price", key -> catalog.changePrice(mug, Money.of(100), key));
-      call("set stock", key -> catalog.setStock(mug, 50, key));
+
       call("adjust stock", key -> catalog.adjustStock(mug, -1, key));
       call("set for sale", key -> catalog.setForSale(mug, true, key));
       return mug;

@@ -25,7 +25,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -52,8 +52,7 @@ class LedgerAuditTest {
               return proceed.call();
             });
     var provider = new FakeCardProvider();
-    try (var shop =
-        new PaymentsApiShopDriver(counted, SettableClock.at(SampleShopData.OPENED), true)) {
+    try (var shop = new PaymentsApiShopDriver(counted, SettableClock.at(SampleShopData.OPENED))) {
       List<Integer> counts = new ArrayList<>();
       for (int orders : List.of(2, 30)) {
         for (int i = 0; i < orders; i++) {
@@ -72,10 +71,8 @@ class LedgerAuditTest {
 
   @Test
   @Tag("everything")
-  void auditAcceptsLedgersWrittenByVersion6() throws Exception {
-    List<String> orders =
-        ReleasedJarsClassLoader.run(
-            CompatibleRelease.VERSION_6.folder, OutdatedLedgers.class, database, () -> {});
+  void auditAcceptsLedgersWrittenByVersion6() {
+    List<String> orders = Release.VERSION_6.run(OutdatedLedgers.class, database);
     assertThat(TestSql.query(database, "SELECT MIN(outside_amount) FROM ordering_order"))
         .containsExactly("-400");
     assertThat(TestSql.query(database, "SELECT reference FROM ordering_repayment"))
@@ -97,11 +94,10 @@ class LedgerAuditTest {
    * Creates orders and returns their ids. The orders cover the cases in which schema version 6
    * stores a payment ledger differently from the current version.
    */
-  public static final class OutdatedLedgers
-      implements BiFunction<DataSource, Runnable, List<String>> {
+  public static final class OutdatedLedgers implements Function<DataSource, List<String>> {
     @Override
-    public List<String> apply(DataSource database, Runnable upgrade) {
-      Schema.in(database).createIfMissing();
+    public List<String> apply(DataSource database) {
+      Schema.in(database).migrate();
       Clock clock = Clock.fixed(Instant.parse("2026-03-01T09:00:00Z"), ZoneOffset.UTC);
       try (OrderingEngine engine =
           OrderingEngine.builder().store(JdbiStore.of(database).build()).clock(clock).build()) {

@@ -10,16 +10,19 @@ import io.orderingengine.upgrade.FakeCardProvider.Webhook;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs seeded random sequences of calls on an order during a rolling upgrade. Each call goes at
- * random to an earlier release or to this version. {@code -Dmixed.orders} sets the number of
- * orders.
+ * Runs seeded random sequences of calls on orders that two versions change, and compares the
+ * amounts with the provider's records. {@code -Dmixed.orders} sets the number of orders.
  */
 @Tag("everything")
 class MixedVersionsTest {
@@ -29,28 +32,58 @@ class MixedVersionsTest {
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
 
-  @ParameterizedTest
-  @EnumSource
-  void amountsMatchProviderRecords(CompatibleRelease release) throws Exception {
-    DataSource database = DatabaseKind.H2.newDatabase();
-    try (var classes = new ReleasedJarsClassLoader(release.folder);
-        CardShopDriver older = classes.start(release.program, database, clock, true);
-        CardShopDriver newer = new PaymentsApiShopDriver(database, clock, true)) {
-      for (int seed = 0; seed < ORDERS; seed++) {
-        new History(older, newer, seed).run(release);
-      }
-      // Only longer runs reach a closed mark that versions 5 and 6 fail to clear.
-      if (release.schemaVersion < 7 && ORDERS > 30) {
-        DocumentedRepair.CLOSED_MARKS.run(database);
-      }
-      assertThat(older.drifts()).as("audit of %s", release).isEmpty();
-      assertThat(newer.drifts()).as("audit of this version").isEmpty();
+  private final DataSource database = DatabaseKind.H2.newDatabase();
+
+  /** The running shops, by name. Each call goes to one of them at random. */
+  private final Map<String, CardShopDriver> shops = new TreeMap<>();
+
+  private boolean reinstatesInPart = true;
+
+  @Test
+  void previousReleaseSharesOrdersWithThisVersion() {
+    try (CardShopDriver older = Release.PREVIOUS.start(database, clock);
+        CardShopDriver newer = new PaymentsApiShopDriver(database, clock)) {
+      shops.putAll(Map.of("older", older, "newer", newer));
+      finish(begin());
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"VERSION_4", "PREVIOUS"})
+  void thisVersionFinishesOrdersOfStoppedRelease(Release release) {
+    List<History> histories;
+    reinstatesInPart = release != Release.VERSION_5;
+    try (CardShopDriver older = release.start(database, clock)) {
+      shops.put("older", older);
+      histories = begin();
+    }
+    shops.clear();
+    reinstatesInPart = true;
+
+    try (CardShopDriver newer = new PaymentsApiShopDriver(database, clock)) {
+      shops.put("newer", newer);
+      assertThat(newer.drifts()).as("audit after the upgrade").isEmpty();
+      finish(histories);
+    }
+  }
+
+  private List<History> begin() {
+    List<History> histories = IntStream.range(0, ORDERS).mapToObj(History::new).toList();
+    histories.forEach(History::run);
+    return histories;
+  }
+
+  private void finish(List<History> histories) {
+    for (History history : histories) {
+      history.run();
+      history.settle();
+    }
+    shops.forEach((name, shop) -> assertThat(shop.drifts()).as("audit of %s", name).isEmpty());
+  }
+
   private final class History {
-    private final CardShopDriver older;
-    private final CardShopDriver newer;
     private final Random random;
     private final List<String> calls = new ArrayList<>();
     private final List<Webhook> failed = new ArrayList<>();
@@ -58,45 +91,44 @@ class MixedVersionsTest {
     private long entitled = PRICE;
     private Webhook chargeback;
 
-    History(CardShopDriver older, CardShopDriver newer, int seed) {
-      this.older = older;
-      this.newer = newer;
+    History(int seed) {
       random = new Random(seed);
       calls.add("seed " + seed);
       order = randomShop("place").place();
+      report(provider.charge(order, PRICE));
     }
 
     private CardShopDriver randomShop(String call) {
-      boolean isOlder = random.nextBoolean();
-      calls.add((isOlder ? "older " : "newer ") + call);
-      return isOlder ? older : newer;
+      String name = List.copyOf(shops.keySet()).get(random.nextInt(shops.size()));
+      calls.add(name + " " + call);
+      return shops.get(name);
     }
 
     private void report(Webhook webhook) {
       randomShop(webhook.type() + " " + webhook.id() + " " + webhook.amount()).report(webhook);
     }
 
-    void run(CompatibleRelease release) {
-      report(provider.charge(order, PRICE));
+    void run() {
       for (int i = 0; i < STEPS; i++) {
         step();
-        // Version 5 stores refunds without a type, so the current version treats those refunds as
-        // chargebacks.
-        long shortfall = older.toPay(order);
-        assertThat(newer.toPay(order))
+        assertThat(shops.values().stream().map(shop -> shop.toPay(order)).distinct())
             .as("due after %s", calls)
-            .isBetween(Math.min(shortfall, provider.reversed(order)), shortfall);
+            .hasSize(1);
       }
-      for (CardShopDriver shop : List.of(older, newer, older, newer)) {
-        runJob(shop);
-        provider.list(FakeCardProvider.paymentOf(order)).forEach(shop::report);
+    }
+
+    void settle() {
+      for (int round = 0; round < 2; round++) {
+        for (CardShopDriver shop : shops.values()) {
+          runJob(shop);
+          provider.list(FakeCardProvider.paymentOf(order)).forEach(shop::report);
+        }
       }
-      long shortfall = entitled - provider.held(order);
-      long due = Math.min(shortfall, provider.reversed(order));
-      assertThat(List.of(older.toPay(order), newer.toPay(order)))
-          .as("due after %s", calls)
-          .containsExactly(release.showsDashboardRefundAsDue() ? shortfall : due, due);
-      assertThat(newer.pendingRefundAmount(order)).as("owed after %s", calls).isZero();
+      long due = Math.min(entitled - provider.held(order), provider.reversed(order));
+      for (CardShopDriver shop : shops.values()) {
+        assertThat(shop.toPay(order)).as("due after %s", calls).isEqualTo(due);
+        assertThat(shop.pendingRefundAmount(order)).as("owed after %s", calls).isZero();
+      }
     }
 
     private void step() {
@@ -159,19 +191,17 @@ class MixedVersionsTest {
     /**
      * Creates a chargeback, or reinstates the payment if a chargeback is open. The chargeback's
      * amount (455) differs from the amount of every refund, because version 5 matches payment
-     * events by amount. Partial reinstatements are sent only to the current version, because
-     * version 5 does not support them.
+     * events by amount. Version 5 gets no partial reinstatements, which it does not support.
      */
     private void dispute() {
       if (chargeback == null) {
         chargeback = provider.chargeBack(order, 455);
         report(chargeback);
-      } else if (random.nextBoolean()) {
+      } else if (random.nextBoolean() || !reinstatesInPart) {
         report(provider.reinstate(chargeback, chargeback.amount()));
         chargeback = null;
       } else {
-        calls.add("newer REINSTATED " + chargeback.id() + " 150");
-        newer.report(provider.reinstate(chargeback, 150));
+        report(provider.reinstate(chargeback, 150));
         chargeback = null;
       }
     }

@@ -1,5 +1,7 @@
 package io.orderingengine.upgrade;
 
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -17,6 +19,11 @@ import javax.sql.DataSource;
 
 /** Drives a shop through the current {@code Payments} API. */
 public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
+  PaymentsApiShopDriver(DataSource database, Clock clock) {
+    this(database, clock, false);
+  }
+
+  /** Starts a shop on an earlier release; see {@link Release#start}. */
   public PaymentsApiShopDriver(DataSource database, Clock clock, boolean repayments) {
     super(database, clock, repayments);
   }
@@ -48,14 +55,12 @@ public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
                 provider.list(paymentId).stream().map(PaymentsApiShopDriver::event).toList());
           }
         };
-    engine.payments().sendRefunds(handler, 100);
-  }
-
-  @Override
-  public long pendingRefundAmount(long order) {
-    return engine.payments().pendingRefunds(OrderId.of(order)).stream()
-        .mapToLong(each -> each.amount().amount())
-        .sum();
+    MaintenanceSettings.of(engine.maintenance()).refundHandler(handler);
+    for (var failure : engine.maintenance().runOnce(MaintenanceTask.REFUNDS).failures()) {
+      if (!(failure.cause() instanceof FakeCardProvider.LostResponse)) {
+        throw new AssertionError(failure.cause());
+      }
+    }
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.orderingengine.order.Refund;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import javax.sql.DataSource;
@@ -27,10 +28,9 @@ class RefundsAfterUpgradeTest {
    * Returns an order of 1,000 with the given pending refund, and a chargeback of 400. Version 5
    * leaves the refund pending, although the chargeback has returned the money.
    */
-  private long chargedBackByVersion5(DataSource database, long pending) throws Exception {
+  private long chargedBackByVersion5(DataSource database, long pending) {
     var provider = new FakeCardProvider();
-    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_5.folder);
-        CardShopDriver shop = classes.start(database, clock, true)) {
+    try (CardShopDriver shop = Release.VERSION_5.start(database, clock)) {
       long order = shop.place();
       shop.report(provider.charge(order, CardShopDriver.PRICE));
       shop.refund(order, pending);
@@ -41,11 +41,10 @@ class RefundsAfterUpgradeTest {
 
   @ParameterizedTest
   @CsvSource({"100, 200, 0", "300, 100, 100", "500, 0, 300"})
-  void chargebackCoversTheEarlierRefundFirst(long earlier, long alreadyReturned, long pending)
-      throws Exception {
+  void chargebackCoversTheEarlierRefundFirst(long earlier, long alreadyReturned, long pending) {
     DataSource database = DatabaseKind.H2.newDatabase();
     long order = chargedBackByVersion5(database, earlier);
-    try (var shop = new PaymentsApiShopDriver(database, clock, true)) {
+    try (var shop = new PaymentsApiShopDriver(database, clock)) {
       Refund refund = shop.engine.orders().refund(OrderId.of(order), Money.of(200)).orElseThrow();
 
       assertThat(shop.pendingRefundAmount(order)).isEqualTo(pending);
@@ -55,24 +54,52 @@ class RefundsAfterUpgradeTest {
   }
 
   @Test
-  void recordingAnUntypedRefundAgainClearsTheAmountDue() throws Exception {
+  void recordingAnUntypedRefundAgainClearsTheAmountDue() {
     DataSource database = DatabaseKind.H2.newDatabase();
     var provider = new FakeCardProvider();
-    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_5.folder);
-        CardShopDriver older = classes.start(database, clock, true);
-        CardShopDriver shop = new PaymentsApiShopDriver(database, clock, true)) {
-      long order = older.place();
+    long order;
+    try (CardShopDriver older = Release.VERSION_5.start(database, clock)) {
+      order = older.place();
       older.report(provider.charge(order, CardShopDriver.PRICE));
       older.refund(order, 200);
       older.sendRefunds(provider);
-      FakeCardProvider.Webhook refund = provider.sent(order).get(0);
-      older.report(refund);
+      older.report(provider.sent(order).get(0));
+    }
+
+    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
       shop.report(provider.refundManually(order, 300));
       assertThat(shop.toPay(order)).as("while the 200 might be a chargeback").isEqualTo(200);
 
-      shop.report(refund);
-
+      shop.report(provider.sent(order).get(0));
       assertThat(shop.toPay(order)).isZero();
+      assertThat(shop.drifts()).isEmpty();
+    }
+  }
+
+  /** Version 5 stored a partial reinstatement of a chargeback as a full one. */
+  @Test
+  void recordingAPartialReinstatementAgainRestoresTheAmountDue() {
+    DataSource database = DatabaseKind.H2.newDatabase();
+    var provider = new FakeCardProvider();
+    FakeCardProvider.Webhook reinstatement;
+    try (CardShopDriver older = Release.VERSION_5.start(database, clock)) {
+      FakeCardProvider.Webhook payment = provider.charge(older.place(), CardShopDriver.PRICE);
+      FakeCardProvider.Webhook chargeback =
+          provider.chargeBack(payment.order(), CardShopDriver.PRICE);
+      reinstatement = provider.reinstate(chargeback, 300);
+      List.of(payment, chargeback, reinstatement).forEach(older::report);
+    }
+
+    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
+      long order = reinstatement.order();
+      assertThat(shop.toPay(order)).isZero();
+
+      shop.report(reinstatement);
+      assertThat(shop.toPay(order)).isEqualTo(700);
+
+      provider.list(reinstatement.payment()).forEach(shop::report);
+      assertThat(shop.toPay(order)).isEqualTo(700);
+      assertThat(shop.pendingRefundAmount(order)).isZero();
       assertThat(shop.drifts()).isEmpty();
     }
   }
@@ -80,25 +107,18 @@ class RefundsAfterUpgradeTest {
   /** Version 6 took 300 from the balance for a dashboard refund. Any change returns all of it. */
   @ParameterizedTest
   @CsvSource({"100, 100, 0", "500, 300, 200"})
-  @SuppressWarnings("deprecation") // older programs send toReturn to their provider
-  void partsOfRefundAddUpWhenBalancePaymentIsReturned(long amount, long toBalance, long toReturn)
-      throws Exception {
+  void partsOfRefundAddUpWhenBalancePaymentIsReturned(long amount, long toBalance, long toCard) {
     DataSource database = DatabaseKind.H2.newDatabase();
-    List<String> orders =
-        ReleasedJarsClassLoader.run(
-            CompatibleRelease.VERSION_6.folder,
-            LedgerAuditTest.OutdatedLedgers.class,
-            database,
-            () -> {});
+    List<String> orders = Release.VERSION_6.run(LedgerAuditTest.OutdatedLedgers.class, database);
     OrderId order = OrderId.of(Long.parseLong(orders.get(2)));
-    try (var shop = new PaymentsApiShopDriver(database, clock, true)) {
+    try (var shop = new PaymentsApiShopDriver(database, clock)) {
       Refund refund = shop.engine.orders().refund(order, Money.of(amount)).orElseThrow();
 
       UserId ada = shop.engine.orders().find(order).orElseThrow().userId();
       assertThat(shop.engine.balances().find(ada).orElseThrow().amount())
           .isEqualTo(Money.of(1_000));
-      assertThat(shop.pendingRefundAmount(order.value())).isEqualTo(toReturn);
-      assertThat(refund.toReturn()).isEqualTo(Money.of(toReturn));
+      assertThat(shop.pendingRefundAmount(order.value())).isEqualTo(toCard);
+
       assertThat(refund.toBalance()).isEqualTo(Money.of(toBalance));
       assertThat(shop.drifts()).isEmpty();
     }
@@ -107,13 +127,12 @@ class RefundsAfterUpgradeTest {
   @OnEachDatabase(
       value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
       soakOnly = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB})
-  void documentedUpdateCapsWhatVersion8Stored(DatabaseKind kind) throws Exception {
+  void documentedUpdateCapsWhatVersion8Stored(DatabaseKind kind) throws IOException {
     DataSource database = kind.newDatabase();
     long order = chargedBackByVersion5(database, 100);
-    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.EARLY_VERSION_8.folder);
-        CardShopDriver older = classes.start(PaymentsApiShopDriver.class, database, clock, true);
-        CardShopDriver shop = new PaymentsApiShopDriver(database, clock, true)) {
-      older.refund(order, 200);
+    Release.EARLY_VERSION_8.run(database, clock, older -> older.refund(order, 200));
+
+    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
       assertThat(shop.drifts()).singleElement().asString().contains("already returned amount");
 
       DocumentedRepair.ALREADY_RETURNED.run(database);

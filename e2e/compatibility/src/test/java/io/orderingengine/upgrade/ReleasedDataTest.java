@@ -24,6 +24,10 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
@@ -66,7 +70,7 @@ class ReleasedDataTest {
 
   private static final int ORDERS = 6;
 
-  private static Path dump(Path version, DatabaseKind kind) {
+  static Path dump(Path version, DatabaseKind kind) {
     return version.resolve(kind.name().toLowerCase(Locale.ROOT) + ".sql");
   }
 
@@ -100,6 +104,51 @@ class ReleasedDataTest {
         }
       }
     }
+  }
+
+  @OnEachDatabase(
+      value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
+      soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void oldestShopsAreFinishedWithoutRefundHandler(DatabaseKind kind) throws IOException {
+    for (String version : List.of("v1", "v2", "v4", "v5")) {
+      DataSource database = kind.newDatabase();
+      SqlDump.load(database, Files.readString(dump(RELEASED.resolve(version), kind)));
+      try (var pool = TestDatabase.pool(database)) {
+        Schema.in(pool).migrate();
+        try (OrderingEngine engine =
+            SampleShopData.engine(pool, SettableClock.at(SampleShopData.OPENED))) {
+          assertIsFinishedManually(engine);
+        }
+      }
+    }
+  }
+
+  private static void assertIsFinishedManually(OrderingEngine engine) {
+    Payments payments = engine.payments();
+    PageRequest all = PageRequest.oldestFirst(10);
+    Order byCard = engine.orders().findByPaymentReference("card-7").orElseThrow();
+    Order waiting = engine.orders().findByExternalId("waiting").orElseThrow();
+
+    engine.orders().cancel(byCard.id()).orElseThrow();
+    Order overpaid =
+        payments
+            .record(waiting.id(), PaymentEvent.received("card-9", Money.of(2_050)))
+            .orElseThrow();
+
+    assertThat(overpaid.status()).isEqualTo(OrderStatus.PAID);
+    List<PendingRefund> pending = payments.pendingRefunds(all).items();
+    assertThat(pending)
+        .extracting(PendingRefund::paymentId, PendingRefund::amount)
+        .containsExactlyInAnyOrder(tuple("card-7", Money.of(2_200)), tuple("card-9", Money.of(50)));
+
+    pending.forEach(refund -> payments.recordManualRefund(refund.id()).orElseThrow());
+
+    assertThat(payments.pendingRefunds(all).items()).isEmpty();
+    assertThat(payments.history(byCard.id()))
+        .filteredOn(RecordedPaymentEvent::isManual)
+        .extracting(recorded -> recorded.event().amount())
+        .containsExactly(Money.of(2_200));
+    assertThat(engine.audit().drifts()).isEmpty();
   }
 
   private static void assertMigratesAndSells(DataSource database) {

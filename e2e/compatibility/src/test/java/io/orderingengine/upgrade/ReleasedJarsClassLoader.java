@@ -1,18 +1,16 @@
 package io.orderingengine.upgrade;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.orderingengine.contract.books.ApiVersion;
 import io.orderingengine.contract.books.ShopFacade;
 import io.orderingengine.jdbi.fixture.SampleShopData;
+import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
-import java.util.function.BiFunction;
-import javax.sql.DataSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A class loader that runs test code against the jars of an earlier release. It reloads this
@@ -33,12 +31,14 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
           ShopFacade.class.getName(),
           ApiVersion.class.getName());
 
-  ReleasedJarsClassLoader(String version) throws MalformedURLException {
+  private static final Map<Release, ClassLoader> LOADERS = new ConcurrentHashMap<>();
+
+  private ReleasedJarsClassLoader(Release release) {
     super(
         new URL[] {
-          JARS.resolve(version).resolve("core.jar").toUri().toURL(),
-          JARS.resolve(version).resolve("jdbi-store.jar").toUri().toURL(),
-          JARS.resolve(version).resolve("shop-import.jar").toUri().toURL(), // not in every release
+          jar(release, "core.jar"),
+          jar(release, "jdbi-store.jar"),
+          jar(release, "shop-import.jar"), // only in version 5
           ReleasedJarsClassLoader.class.getProtectionDomain().getCodeSource().getLocation(),
           SampleShopData.class.getProtectionDomain().getCodeSource().getLocation(),
           ShopFacade.class.getProtectionDomain().getCodeSource().getLocation()
@@ -46,41 +46,17 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
         ReleasedJarsClassLoader.class.getClassLoader());
   }
 
-  /**
-   * Runs a program against the given release, and returns the program's result.
-   *
-   * @param upgrade upgrades the tables when the program calls it
-   */
-  @SuppressWarnings("unchecked") // the cast is safe because the loader reloads the same class
-  static List<String> run(
-      String version,
-      Class<? extends BiFunction<DataSource, Runnable, List<String>>> program,
-      DataSource database,
-      Runnable upgrade)
-      throws Exception {
-    try (var classes = new ReleasedJarsClassLoader(version)) {
-      Class<?> older = classes.loadClass(program.getName());
-      assertThat(older).as("the program with version %s", version).isNotEqualTo(program);
-      var run =
-          (BiFunction<DataSource, Runnable, List<String>>) older.getConstructor().newInstance();
-      return run.apply(database, upgrade);
+  /** Returns the release's loader, which all tests share. */
+  static ClassLoader of(Release release) {
+    return LOADERS.computeIfAbsent(release, ReleasedJarsClassLoader::new);
+  }
+
+  private static URL jar(Release release, String name) {
+    try {
+      return JARS.resolve(release.folder).resolve(name).toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new UncheckedIOException(e);
     }
-  }
-
-  /** Starts a {@link RepaymentsApiShopDriver} on this loader's release. */
-  CardShopDriver start(DataSource database, Clock clock, boolean repayments)
-      throws ReflectiveOperationException {
-    return start(RepaymentsApiShopDriver.class, database, clock, repayments);
-  }
-
-  /** Starts the given shop driver on this loader's release. */
-  CardShopDriver start(
-      Class<? extends CardShopDriver> program, DataSource database, Clock clock, boolean repayments)
-      throws ReflectiveOperationException {
-    return (CardShopDriver)
-        loadClass(program.getName())
-            .getConstructor(DataSource.class, Clock.class, boolean.class)
-            .newInstance(database, clock, repayments);
   }
 
   @Override

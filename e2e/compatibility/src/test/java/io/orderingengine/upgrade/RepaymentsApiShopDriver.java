@@ -1,8 +1,9 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.upgrade.RemovedCalls.call;
+import static io.orderingengine.upgrade.RemovedCalls.command;
+
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.Repayments;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -11,8 +12,8 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * Drives a shop through the deprecated {@code Repayments} API, with the webhook handler and refund
- * job that were documented for schema version 5.
+ * Drives a shop on schema version 4 or 5, with the webhook handler and refund job that were
+ * documented for its {@code Repayments} API.
  */
 public final class RepaymentsApiShopDriver extends AbstractCardShopDriver {
   public RepaymentsApiShopDriver(DataSource database, Clock clock, boolean repayments) {
@@ -26,40 +27,38 @@ public final class RepaymentsApiShopDriver extends AbstractCardShopDriver {
     var outcome =
         switch (webhook.type()) {
           case RECEIVED ->
-              engine.orders().reportPayment(OrderId.of(webhook.order()), payment, amount);
-          case REFUNDED, REVERSED -> engine.repayments().returned(payment, webhook.id(), amount);
+              command(
+                  engine.orders(), "reportPayment", OrderId.of(webhook.order()), payment, amount);
+          case REFUNDED, REVERSED ->
+              command(repayments(), "returned", payment, webhook.id(), amount);
           case REFUND_FAILED, REINSTATED ->
-              engine.repayments().failed(payment, webhook.id(), amount);
+              command(repayments(), "failed", payment, webhook.id(), amount);
         };
     outcome.orElseThrow();
   }
 
   @Override
   public void sendRefunds(FakeCardProvider provider) {
-    Page.stream(PageRequest.oldestFirst(100), engine.repayments()::due)
+    ((Page<?>) call(repayments(), "due", PageRequest.oldestFirst(1_000)))
+        .items()
         .forEach(due -> send(due, provider));
   }
 
-  private void send(Repayment due, FakeCardProvider provider) {
-    Repayments repayments = engine.repayments();
-    provider.list(due.reference()).stream()
+  private void send(Object due, FakeCardProvider provider) {
+    var payment = (String) call(due, "reference");
+    provider.list(payment).stream()
         .filter(each -> each.type() == FakeCardProvider.Type.REFUNDED)
         .forEach(this::report);
-    try {
-      if (repayments.next(due.reference()).equals(Optional.of(due))) {
-        provider.refund(due.orderId().value(), due.amount().amount(), due.key());
-        repayments.done(due.id()).orElseThrow();
-      }
-    } catch (FakeCardProvider.LostResponse stillDue) {
-      // The refund stays pending, so the next run retries it.
+    if (call(repayments(), "next", payment).equals(Optional.of(due))) {
+      provider.refund(
+          ((OrderId) call(due, "orderId")).value(),
+          ((Money) call(due, "amount")).amount(),
+          (String) call(due, "key"));
+      command(repayments(), "done", call(due, "id")).orElseThrow();
     }
   }
 
-  @Override
-  public long pendingRefundAmount(long order) {
-    return engine.repayments().of(OrderId.of(order)).stream()
-        .filter(each -> each.doneAt() == null)
-        .mapToLong(each -> each.amount().amount())
-        .sum();
+  private Object repayments() {
+    return call(engine, "repayments");
   }
 }

@@ -44,34 +44,30 @@ class ReportsAfterUpgradeTest {
   @ParameterizedTest
   @EnumSource(names = {"LEDGER", "REPAYMENTS", "UNTRACKED"})
   void reportsMatchReferenceModelAfterUpgrade(ApiVersion api) throws Exception {
-    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.folder)) {
-      long from = Long.getLong("books.from", 1);
-      ExecutorService threads = Executors.newFixedThreadPool(16); // an upgrade mostly pauses
-      try {
-        List<Callable<Long>> runs =
-            LongStream.range(from, from + Long.getLong("books.seeds", 1))
-                .<Callable<Long>>mapToObj(
-                    seed ->
-                        () -> {
-                          run(classes, api, seed);
-                          return seed;
-                        })
-                .toList();
-        for (Future<Long> run : threads.invokeAll(runs)) {
-          run.get();
-        }
-      } finally {
-        threads.shutdownNow();
+    long from = Long.getLong("books.from", 1);
+    ExecutorService threads = Executors.newFixedThreadPool(16); // an upgrade mostly pauses
+    try {
+      List<Callable<Long>> runs =
+          LongStream.range(from, from + Long.getLong("books.seeds", 1))
+              .<Callable<Long>>mapToObj(
+                  seed ->
+                      () -> {
+                        run(api, seed);
+                        return seed;
+                      })
+              .toList();
+      for (Future<Long> run : threads.invokeAll(runs)) {
+        run.get();
       }
+    } finally {
+      threads.shutdownNow();
     }
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1012, 1014})
   void laterCallReturnsBalancePaymentForDashboardRefund(long seed) throws Exception {
-    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.folder)) {
-      run(classes, ApiVersion.LEDGER, seed);
-    }
+    run(ApiVersion.LEDGER, seed);
   }
 
   @Test
@@ -79,8 +75,8 @@ class ReportsAfterUpgradeTest {
     var clock = SettableClock.at(SampleShopData.OPENED);
     DataSource database = H2Databases.inMemory();
     long order;
-    try (var classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_6.folder);
-        AutoCloseable older = older(classes, ApiVersion.LEDGER, database, clock, false)) {
+    try (AutoCloseable older =
+        older(Release.VERSION_6, ApiVersion.LEDGER, database, clock, false)) {
       var shop = (ShopFacade) older;
       var mug = new ShopFacade.Line(shop.addOption(100), 100, 1, 0, 0);
       order =
@@ -101,11 +97,12 @@ class ReportsAfterUpgradeTest {
     }
   }
 
-  static void run(ReleasedJarsClassLoader classes, ApiVersion api, long seed) throws Exception {
+  private static void run(ApiVersion api, long seed) throws Exception {
     var life = new RandomShopActivity(seed, ClockMode.TICKING);
     DataSource database = H2Databases.inMemory();
     try {
-      try (AutoCloseable shop = older(classes, api, database, life.clock(), life.sharesRefunds())) {
+      try (AutoCloseable shop =
+          older(Release.VERSION_6, api, database, life.clock(), life.sharesRefunds())) {
         for (int i = 0; i < STEPS; i++) {
           life.step(List.of((ShopFacade) shop), api);
         }
@@ -121,24 +118,15 @@ class ReportsAfterUpgradeTest {
   }
 
   static AutoCloseable older(
-      ReleasedJarsClassLoader classes,
-      ApiVersion api,
-      DataSource database,
-      Clock clock,
-      boolean sharesRefunds)
-      throws ReflectiveOperationException {
+      Release release, ApiVersion api, DataSource database, Clock clock, boolean sharesRefunds) {
     return (AutoCloseable)
-        classes
-            .loadClass(Version6ShopDriver.class.getName())
-            .getConstructor(DataSource.class, Clock.class, boolean.class, ApiVersion.class)
-            .newInstance(database, clock, sharesRefunds, api);
+        release.create(Version6ShopDriver.class, database, clock, sharesRefunds, api);
   }
 
   private static void continueAfterUpgrade(
       RandomShopActivity life, DataSource database, long seed) {
     OrderingEngineBuilder builder = Version6ShopDriver.engine(database, life.clock());
-    try (OrderingEngine engine =
-        builder.sharedRefunds(life.sharesRefunds()).repayments(true).build()) {
+    try (OrderingEngine engine = builder.sharedRefunds(life.sharesRefunds()).build()) {
       var check = new BooksVerifier(engine, life, seed);
       check.run();
       for (int i = 0; i < STEPS; i++) {

@@ -6,53 +6,34 @@ import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static io.orderingengine.upgrade.CardShopDriver.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.orderingengine.MaintenanceSettings;
-import io.orderingengine.OrderingEngine;
-import io.orderingengine.catalog.NewProduct;
-import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SampleShopData;
-import io.orderingengine.order.Checkout;
-import io.orderingengine.order.NewShipment;
-import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderState;
-import io.orderingengine.order.Shipment;
-import io.orderingengine.payment.CloseResult;
-import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.upgrade.FakeCardProvider.Webhook;
-import io.orderingengine.user.NewUser;
-import io.orderingengine.user.UserId;
-import io.orderingengine.value.Money;
 import java.io.IOException;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tests rolling upgrades: an earlier release, loaded from its jars, shares a database with this
+ * Tests a rolling upgrade: the previous release, loaded from its jars, shares a database with this
  * version. The fake provider's records show whether all amounts are correct.
  */
 @Tag("everything")
 class RollingUpgradeTest {
-  private static final CompatibleRelease PREVIOUS = CompatibleRelease.VERSION_8;
-  private static final int TABLE_DEFINITION_CHANGED = 1412;
-
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
   private final List<CardShopDriver> running = new ArrayList<>();
@@ -62,28 +43,24 @@ class RollingUpgradeTest {
    */
   private final HikariDataSource database = new HikariDataSource();
 
-  private ReleasedJarsClassLoader previous;
-  private CompatibleRelease olderRelease;
   private CardShopDriver older;
   private CardShopDriver newer;
 
   @AfterEach
-  void stop() throws IOException {
+  void stop() {
     running.forEach(CardShopDriver::close);
     database.close();
-    if (previous != null) {
-      previous.close();
-    }
   }
 
-  private void startOlder(CompatibleRelease release, DatabaseKind kind) throws Exception {
+  private void startOlder(DatabaseKind kind) {
     database.setDataSource(kind.newDatabase());
     database.setMinimumIdle(1);
-    olderRelease = release;
-    previous = new ReleasedJarsClassLoader(release.folder);
-    older = started(previous.start(release.program, database, clock, true));
-    assertThat(SchemaTestSupport.versions(database))
-        .isEqualTo(SchemaTestSupport.versionsUpTo(release.schemaVersion));
+    older = started(Release.PREVIOUS.start(database, clock));
+  }
+
+  private void startBoth(DatabaseKind kind) {
+    startOlder(kind);
+    newer = started(new PaymentsApiShopDriver(database, clock));
   }
 
   private CardShopDriver started(CardShopDriver shop) {
@@ -92,81 +69,56 @@ class RollingUpgradeTest {
   }
 
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL})
-  void olderReleaseKeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
-    keepsSellingDuringAndAfterUpgrade(PREVIOUS, kind);
-  }
-
-  @OnEachDatabase(
-      value = {POSTGRESQL, MARIADB, MYSQL},
-      soakOnly = {MARIADB, MYSQL})
-  void version10KeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
-    keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_10, kind);
-  }
-
-  @OnEachDatabase(
-      value = {POSTGRESQL, MARIADB, MYSQL},
-      soakOnly = {MARIADB, MYSQL})
-  void version11KeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
-    keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_11, kind);
-  }
-
-  @OnEachDatabase(
-      value = {POSTGRESQL, MARIADB, MYSQL},
-      soakOnly = {MARIADB, MYSQL})
-  void version12KeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) throws Exception {
-    keepsSellingDuringAndAfterUpgrade(CompatibleRelease.VERSION_12, kind);
-  }
-
-  private void keepsSellingDuringAndAfterUpgrade(CompatibleRelease release, DatabaseKind kind)
-      throws Exception {
-    startOlder(release, kind);
+  void previousReleaseKeepsSellingDuringAndAfterUpgrade(DatabaseKind kind) {
+    startOlder(kind);
     for (int i = 0; i < 6; i++) { // pgjdbc prepares a statement on its fifth use
       sellAndRefund(older);
     }
     long owedBefore = paidOrder(older);
     older.refund(owedBefore, 400);
-    var upgrade = CompletableFuture.runAsync(() -> Schema.in(database).createIfMissing());
+
+    var upgrade = CompletableFuture.runAsync(() -> Schema.in(database).migrate());
     do {
-      sellAndRefundDuringUpgrade();
+      sellAndRefund(older);
     } while (!upgrade.isDone());
     upgrade.join();
+
     assertThat(SchemaTestSupport.versions(database))
         .isEqualTo(SchemaTestSupport.versionsUpTo(SchemaTestSupport.NEWEST));
-
-    CardShopDriver withDefaults = started(new PaymentsApiShopDriver(database, clock, false));
-    newer = started(new PaymentsApiShopDriver(database, clock, true));
+    newer = started(new PaymentsApiShopDriver(database, clock));
     sellAndRefund(older);
     sellAndRefund(newer);
-    sellAndRefund(withDefaults);
     older.close();
-    older = started(previous.start(release.program, database, clock, true));
+    older = started(Release.PREVIOUS.start(database, clock));
     sellAndRefund(older);
     assertSettled(owedBefore, PRICE - 400, 400);
     assertAuditsAreClean();
   }
 
-  /**
-   * Tolerates one known failure: MySQL aborts a read whose snapshot is older than a change to the
-   * table, and the released version does not retry that read.
-   */
-  private void sellAndRefundDuringUpgrade() {
-    try {
-      sellAndRefund(older);
-    } catch (RuntimeException failure) {
-      if (!(failure.getCause() instanceof SQLException cause)
-          || cause.getErrorCode() != TABLE_DEFINITION_CHANGED) {
-        throw failure;
-      }
-      clock.advance(Duration.ofMinutes(6)); // ends the lease of an interrupted refund
-    }
-  }
-
   private void sellAndRefund(CardShopDriver shop) {
-    shop.checkout();
     long order = paidOrder(shop);
+    shop.checkout("after " + order);
     shop.refund(order, 300);
     shop.sendRefunds(provider);
     assertThat(provider.held(order)).isEqualTo(PRICE - 300);
+  }
+
+  /**
+   * Without the setting that the first payment stores, the previous release counts refunds as sent.
+   */
+  @OnEachDatabase(
+      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      soakOnly = {MARIADB, MYSQL})
+  void previousReleaseWithoutHandlerKeepsRefundsPendingAfterFirstPayment(DatabaseKind kind) {
+    startBoth(kind);
+    long order = paidOrder(newer);
+
+    older.refund(order, 300);
+
+    assertThat(newer.pendingRefundAmount(order)).isEqualTo(300);
+    assertAmounts(order, 0, 300);
+    assertSettled(order, PRICE - 300, 300);
+    assertAuditsAreClean();
   }
 
   /**
@@ -176,215 +128,72 @@ class RollingUpgradeTest {
   @OnEachDatabase(
       value = {POSTGRESQL, MARIADB, MYSQL},
       soakOnly = {MARIADB, MYSQL})
-  void refundsAreCorrectAlongsidePreviousVersion(DatabaseKind kind) throws Exception {
-    startOlder(PREVIOUS, kind);
-    newer = started(new PaymentsApiShopDriver(database, clock, true));
-    runCasesOfAnyRelease();
+  void eachVersionFinishesTheOthersWork(DatabaseKind kind) {
+    startBoth(kind);
+
+    inBothDirections(this::eventsAreDeliveredOnceAndInOrder);
+    inBothDirections(this::latePaymentOfExpiredOrderIsRefunded);
+    inBothDirections(this::refundIsSentOnceByOtherVersion);
+    inBothDirections(this::lostResponseIsResolvedByOtherVersion);
+    inBothDirections(this::dashboardRefundCountsOnce);
+    inBothDirections(this::failedRefundIsSentAgainOnce);
+    inBothDirections(this::chargebackAndReinstatementCountOnce);
+    inBothDirections(this::partialReinstatementLeavesTheRestDue);
     inBothDirections(this::leaseExcludesTheOtherSender);
     inBothDirections(this::chargebackIsCountedOnceIfItArrivesBeforePayment);
     assertAuditsAreClean();
   }
 
   @OnEachDatabase(
-      value = {H2, POSTGRESQL, MARIADB, MYSQL},
+      value = {POSTGRESQL, MARIADB, MYSQL},
       soakOnly = {MARIADB, MYSQL})
-  void version7WorksWithWriteOffAndChangedReference(DatabaseKind kind) throws Exception {
-    startOlder(CompatibleRelease.VERSION_7, kind);
-    long order = paidOrder(older);
-    older.ship(order);
-    Webhook chargeback = provider.chargeBack(order, PRICE);
-    older.report(chargeback);
-    var shop = new PaymentsApiShopDriver(database, clock, true);
-    newer = started(shop);
-    OrderId id = OrderId.of(order);
-    shop.engine.payments().withReason("lost").writeOff(id).orElseThrow();
-    shop.engine.orders().withReason("typo").changeShipmentReference(id, order, "1Z").orElseThrow();
-    assertThat(shop.engine.reports().openWork().reversedOrders()).isZero();
-    assertThat(older.reasons(order)).hasSize(2);
-    older.deliverEvents();
-    older.report(provider.reinstate(chargeback, PRICE));
-    assertAmounts(order, 0, 0);
-    older.report(provider.chargeBack(order, 300));
-    assertThat(shop.engine.reports().openWork().reversedOrders()).isOne();
+  void concurrentRetriesOnBothVersionsCreateOneOrderPerKey(DatabaseKind kind) {
+    startBoth(kind);
+    List<String> keys = IntStream.range(0, 20).mapToObj(i -> "cart " + i).toList();
+    assertThat(older.checkout("first")).isEqualTo(newer.checkout("first"));
+
+    var ofOlder = CompletableFuture.supplyAsync(() -> keys.stream().map(older::checkout).toList());
+    List<Long> ofNewer = keys.stream().map(newer::checkout).toList();
+
+    assertThat(ofOlder.join()).isEqualTo(ofNewer).doesNotHaveDuplicates();
+    assertThat(TestSql.query(database, "SELECT COUNT(*) FROM ordering_order"))
+        .containsExactly("21");
     assertAuditsAreClean();
   }
 
   @OnEachDatabase(H2)
-  void version7IgnoresHistoryNotes(DatabaseKind kind) throws Exception {
-    startOlder(CompatibleRelease.VERSION_7, kind);
-    long order = older.place();
-    var shop = new PaymentsApiShopDriver(database, clock, true);
-    newer = started(shop);
-    Instant tomorrow = clock.instant().plus(Duration.ofDays(1));
-    shop.engine.orders().changeDeadline(OrderId.of(order), tomorrow).orElseThrow();
-    clock.advance(Duration.ofMinutes(1));
-    older.report(provider.charge(order, PRICE));
+  void documentedStatementStopsOnlyOlderReleases(DatabaseKind kind) throws IOException {
+    DataSource tables = kind.newDatabase();
+    Schema.in(tables).migrate();
 
-    List<String> history = newer.history(order);
-    assertThat(history.get(1)).contains("deadline " + tomorrow);
-    assertThat(older.history(order)).containsExactly(history.get(0), history.get(2));
-    assertAuditsAreClean();
+    DocumentedRepair.STOP_OLDER_VERSIONS.run(tables);
+
+    assertThatThrownBy(() -> Release.VERSION_14.start(tables, clock))
+        .hasStackTraceContaining("use a newer library");
+    older = started(Release.PREVIOUS.start(tables, clock));
+    newer = started(new PaymentsApiShopDriver(tables, clock));
+    assertThat(older.checkout("mug")).isEqualTo(newer.checkout("mug"));
   }
 
-  @OnEachDatabase(POSTGRESQL)
-  void refundsAreCorrectAlongsideVersion5(DatabaseKind kind) throws Exception {
-    startOlder(CompatibleRelease.VERSION_5, kind);
-    paidOrder(older);
-    CardShopDriver withDefaults = started(new PaymentsApiShopDriver(database, clock, false));
-    assertThatIllegalStateException()
-        .as("version 5 has not stored that it tracks refunds")
-        .isThrownBy(() -> withDefaults.sendRefunds(provider))
-        .withMessageContaining("repayments(true)");
-    newer = started(new PaymentsApiShopDriver(database, clock, true));
-    runCasesOfAnyRelease();
-    currentVersionCorrectsPartialReinstatementFromVersion5();
-    version5JobIgnoresLeaseButUsesSameIdempotencyKey();
-    version5IgnoresStoredRefundTrackingSetting();
-    assertAuditsAreClean();
+  private void eventsAreDeliveredOnceAndInOrder(CardShopDriver first, CardShopDriver second) {
+    long order = paidOrder(first);
+    second.ship(order);
+    first.refund(order, 300);
+
+    assertThat(second.deliverEvents(order))
+        .containsExactly("ORDER_PLACED", "ORDER_PAID", "ORDER_SHIPPED", "ORDER_REFUNDED");
+    assertThat(first.deliverEvents(order)).isEmpty();
+    assertThat(first.history(order)).isEqualTo(second.history(order));
+    assertSettled(order, PRICE - 300, 300);
   }
 
-  @OnEachDatabase(H2)
-  void olderReleaseDoesNotSupportOpenPaymentsOrCouponChanges(DatabaseKind kind) throws Exception {
-    startOlder(CompatibleRelease.VERSION_6, kind);
-    var shop = new PaymentsApiShopDriver(database, clock, true);
-    newer = started(shop);
-    olderReleaseExpiresOrderDespiteOpenPayment(shop.engine);
-    olderReleaseRespectsNewDeadlineButCannotDeliverEvent(shop.engine);
-    olderReleaseRespectsNewCouponButCannotReadReason(shop.engine);
-    assertAuditsAreClean();
-  }
-
-  private void olderReleaseExpiresOrderDespiteOpenPayment(OrderingEngine engine) {
-    long order = newer.place();
-    Webhook late = provider.charge(order, PRICE);
-    engine.payments().open(OrderId.of(order), late.payment()).orElseThrow();
+  private void latePaymentOfExpiredOrderIsRefunded(CardShopDriver first, CardShopDriver second) {
+    long order = first.place();
     clock.advance(Duration.ofHours(1));
-    newer.expireOrders();
-    assertAmounts(order, PRICE, 0);
-    older.expireOrders();
-    assertAmounts(order, 0, 0);
-
-    var paid = CloseResult.paid(List.of(PaymentEvent.received(late.payment(), Money.of(PRICE))));
-    MaintenanceSettings.of(engine.maintenance()).paymentCloser(request -> paid);
-    newer.expireOrders();
+    second.expireOrders();
+    first.report(provider.charge(order, PRICE));
     assertAmounts(order, 0, PRICE);
     assertSettled(order, 0, PRICE);
-    older.deliverEvents();
-  }
-
-  private void olderReleaseRespectsNewDeadlineButCannotDeliverEvent(OrderingEngine engine) {
-    long order = older.place();
-    Instant tomorrow = clock.instant().plus(Duration.ofDays(1));
-    engine.orders().changeDeadline(OrderId.of(order), tomorrow).orElseThrow();
-    clock.advance(Duration.ofHours(1));
-    older.expireOrders();
-    assertAmounts(order, PRICE, 0);
-    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("DEADLINE_CHANGED");
-    clock.advance(Duration.ofMinutes(1));
-    newer.deliverEvents();
-  }
-
-  private void olderReleaseRespectsNewCouponButCannotReadReason(OrderingEngine engine) {
-    long order = newer.place();
-    UserId user = engine.orders().find(OrderId.of(order)).orElseThrow().userId();
-    var campaign = engine.coupons().create(NewCoupon.of(Money.of(300), 1)).orElseThrow();
-    var coupon = engine.coupons().issue(campaign.id(), user).orElseThrow().id();
-    engine.orders().withReason("goodwill").applyCoupon(OrderId.of(order), coupon).orElseThrow();
-    assertAmounts(order, PRICE - 300, 0);
-    assertThat(newer.reasons(order)).containsExactly("goodwill");
-    assertThatThrownBy(() -> older.reasons(order)).hasStackTraceContaining("COUPON_CHANGED");
-    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("COUPON_CHANGED");
-    older.report(provider.charge(order, PRICE - 300));
-    assertSettled(order, PRICE - 300);
-  }
-
-  @OnEachDatabase(
-      value = {H2, POSTGRESQL},
-      soakOnly = POSTGRESQL)
-  void shipmentsAreBackwardButNotForwardCompatible(DatabaseKind kind) throws Exception {
-    startOlder(CompatibleRelease.VERSION_6, kind);
-    long shippedBefore = paidOrder(older);
-    older.ship(shippedBefore);
-    var shop = new PaymentsApiShopDriver(database, clock, true);
-    newer = started(shop);
-    backdatedStockCountSeesOnlyShipmentsOfOlderRelease(shop.engine);
-    older.deliverEvents();
-    shipmentOfOlderReleaseCanBeVoided(shop.engine, OrderId.of(shippedBefore));
-    assertAuditsAreClean();
-    olderReleaseIgnoresPartialShipment(shop.engine);
-  }
-
-  /** Returns a paid order for 4 units of a new option whose initial stock is 9. */
-  private static Order orderOfFour(OrderingEngine engine) {
-    NewProduct plates = NewProduct.named("Plate", Money.of(PRICE), 9);
-    ProductOptionId plate = engine.catalog().add(plates).orElseThrow().onlyOption().id();
-    NewUser bob = NewUser.named("Bob").openingBalance(Money.of(4 * PRICE));
-    Checkout cart = Checkout.by(engine.users().register(bob).orElseThrow().id()).item(plate, 4);
-    return engine.orders().checkout(cart).orElseThrow();
-  }
-
-  private void backdatedStockCountSeesOnlyShipmentsOfOlderRelease(OrderingEngine engine) {
-    Order order = orderOfFour(engine);
-    ProductOptionId plate = order.items().get(0).optionId();
-    Instant first = instantBetweenCalls();
-    older.ship(order.id().value());
-    assertThat(engine.catalog().setStockOnHand(plate, 9, first).orElseThrow().onHand())
-        .isEqualTo(5);
-
-    Instant second = instantBetweenCalls();
-    older.adjustStock(plate.value(), -3);
-    older.refundUnit(order.id().value(), plate.value());
-    assertThat(engine.catalog().stockLevel(plate).orElseThrow().onHand()).isEqualTo(3);
-    assertThat(engine.catalog().setStockOnHand(plate, 5, second).orElseThrow().onHand())
-        .as("the late count undoes the adjustment and the return")
-        .isEqualTo(5);
-  }
-
-  private Instant instantBetweenCalls() {
-    clock.advance(Duration.ofMinutes(2));
-    return clock.instant().minus(Duration.ofMinutes(1));
-  }
-
-  private void shipmentOfOlderReleaseCanBeVoided(OrderingEngine engine, OrderId order) {
-    List<Shipment> shipments = engine.orders().shipments(order);
-    assertThat(shipments).extracting(Shipment::createdAt).containsExactly(SampleShopData.OPENED);
-    Order voided =
-        engine
-            .orders()
-            .withReason("mistake")
-            .voidShipment(order, shipments.get(0).id())
-            .orElseThrow();
-    assertThat(voided.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
-    assertThat(newer.reserved(voided.items().get(0).optionId().value())).isOne();
-    assertThatThrownBy(() -> older.reasons(order.value()))
-        .hasStackTraceContaining("SHIPMENT_VOIDED");
-    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("ORDER_SHIPMENT_VOIDED");
-    clock.advance(Duration.ofMinutes(1));
-    newer.deliverEvents();
-  }
-
-  private void olderReleaseIgnoresPartialShipment(OrderingEngine engine) {
-    Order order = orderOfFour(engine);
-    ProductOptionId plate = order.items().get(0).optionId();
-    engine.orders().ship(order.id(), NewShipment.of(plate, 1), "parcel").orElseThrow();
-    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("ORDER_PARTLY_SHIPPED");
-    assertThat(newer.reserved(plate.value())).isEqualTo(3);
-    assertThat(older.reserved(plate.value())).isEqualTo(4);
-    assertThat(engine.orders().cancel(order.id()).isAccepted()).isFalse();
-    older.cancel(order.id().value());
-    assertThat(engine.catalog().stockLevel(plate).orElseThrow().available())
-        .as("for sale, with 8 on the shelf")
-        .isEqualTo(9);
-  }
-
-  private void runCasesOfAnyRelease() {
-    inBothDirections(this::refundIsSentOnceByOtherVersion);
-    inBothDirections(this::lostResponseIsResolvedByOtherVersion);
-    inBothDirections(this::dashboardRefundCountsOnce);
-    inBothDirections(this::failedRefundIsSentAgainOnce);
-    inBothDirections(this::chargebackAndReinstatementCountOnce);
-    partialReinstatementLeavesTheSameAmountDue();
-    claimAndLeaseExcludeEachOther();
   }
 
   private void inBothDirections(BiConsumer<CardShopDriver, CardShopDriver> steps) {
@@ -421,10 +230,7 @@ class RollingUpgradeTest {
     Webhook refund = provider.refundManually(order, 250);
     first.report(refund);
     second.report(refund);
-    assertThat(older.toPay(order))
-        .as("due in the older process")
-        .isEqualTo(olderRelease.showsDashboardRefundAsDue() ? 250 : 0);
-    assertThat(newer.toPay(order)).as("due in the newer process").isZero();
+    assertAmounts(order, 0, 0);
     second.cancel(order);
     assertSettled(order, 0, 750);
   }
@@ -456,33 +262,16 @@ class RollingUpgradeTest {
     assertSettled(order, 0, PRICE);
   }
 
-  private void partialReinstatementLeavesTheSameAmountDue() {
-    for (CardShopDriver first : List.of(older, newer)) {
-      long order = paidOrder(first);
-      Webhook chargeback = provider.chargeBack(order, PRICE);
-      first.report(chargeback);
-      newer.report(provider.reinstate(chargeback, 300));
-      assertAmounts(order, 700, 0);
-      assertSettled(order, PRICE);
-      assertAuditsAreClean();
-      older.cancel(order);
-      assertSettled(order, 0, 300);
-    }
-  }
-
-  /** Version 5 treats a partial reinstatement of a chargeback as a full one. */
-  private void currentVersionCorrectsPartialReinstatementFromVersion5() {
-    for (CardShopDriver first : List.of(older, newer)) {
-      long order = paidOrder(first);
-      Webhook chargeback = provider.chargeBack(order, PRICE);
-      first.report(chargeback);
-      Webhook reinstatement = provider.reinstate(chargeback, 300);
-      older.report(reinstatement);
-      assertAmounts(order, 0, 0);
-      newer.report(reinstatement);
-      assertAmounts(order, 700, 0);
-      assertSettled(order, PRICE);
-    }
+  private void partialReinstatementLeavesTheRestDue(CardShopDriver first, CardShopDriver second) {
+    long order = paidOrder(first);
+    Webhook chargeback = provider.chargeBack(order, PRICE);
+    first.report(chargeback);
+    second.report(provider.reinstate(chargeback, 300));
+    assertAmounts(order, 700, 0);
+    assertSettled(order, PRICE);
+    assertAuditsAreClean();
+    first.cancel(order);
+    assertSettled(order, 0, 300);
   }
 
   private void leaseExcludesTheOtherSender(CardShopDriver first, CardShopDriver second) {
@@ -497,10 +286,6 @@ class RollingUpgradeTest {
     assertSettled(order, PRICE - 300, 300);
   }
 
-  /**
-   * Version 6 applies a chargeback even if the original payment has not been recorded yet, and
-   * stores a negative amount in the order.
-   */
   private void chargebackIsCountedOnceIfItArrivesBeforePayment(
       CardShopDriver first, CardShopDriver second) {
     long order = first.place();
@@ -511,43 +296,6 @@ class RollingUpgradeTest {
     assertAmounts(order, 400, 0);
     first.cancel(order);
     assertSettled(order, 0, PRICE - 400);
-  }
-
-  private void claimAndLeaseExcludeEachOther() {
-    long order = paidOrder(older);
-    older.refund(order, 300);
-    assertThat(older.claim(order)).isTrue();
-    newer.sendRefunds(provider);
-    assertThat(provider.sent(order)).isEmpty();
-    List<Boolean> claims = new ArrayList<>();
-    provider.duringNextRefund(() -> claims.add(older.claim(order)));
-    runJob(newer);
-    assertThat(claims).containsExactly(false);
-    assertSettled(order, PRICE - 300, 300);
-  }
-
-  private void version5JobIgnoresLeaseButUsesSameIdempotencyKey() {
-    long order = paidOrder(older);
-    older.refund(order, 300);
-    List<Webhook> sentByOlder = new ArrayList<>();
-    provider.duringNextRefund(
-        () -> {
-          older.sendRefunds(provider);
-          sentByOlder.addAll(provider.sent(order));
-        });
-    newer.sendRefunds(provider);
-    assertThat(sentByOlder).hasSize(1);
-    assertSettled(order, PRICE - 300, 300);
-  }
-
-  private void version5IgnoresStoredRefundTrackingSetting() throws ReflectiveOperationException {
-    long order = paidOrder(newer);
-    try (CardShopDriver withDefaults = previous.start(database, clock, false)) {
-      withDefaults.refund(order, 300);
-    }
-    assertAmounts(order, 0, 0);
-    provider.refundManually(order, 300); // the engine did not track this refund
-    assertSettled(order, PRICE - 300);
   }
 
   private long paidOrder(CardShopDriver shop) {
@@ -588,7 +336,7 @@ class RollingUpgradeTest {
   }
 
   private void assertAuditsAreClean() {
-    assertThat(older.drifts()).as("audit of the older version").isEmpty();
+    assertThat(older.drifts()).as("audit of the previous release").isEmpty();
     assertThat(newer.drifts()).as("audit of this version").isEmpty();
   }
 }

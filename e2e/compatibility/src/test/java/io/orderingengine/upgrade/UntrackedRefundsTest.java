@@ -54,11 +54,10 @@ class UntrackedRefundsTest {
   @OnEachDatabase(
       value = {H2, POSTGRESQL, MARIADB, MYSQL},
       soakOnly = {POSTGRESQL, MYSQL})
-  void remainderIsRefundedOnceAfterUpgradeFromSchemaVersion4(DatabaseKind kind) throws Exception {
+  void remainderIsRefundedOnceAfterUpgradeFromSchemaVersion4(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     List<Long> orders;
-    try (var classes = new ReleasedJarsClassLoader("v4");
-        CardShopDriver shop = classes.start(database, clock, false)) {
+    try (CardShopDriver shop = Release.VERSION_4.start(database, clock, false)) {
       orders = List.of(shop.place(), shop.place());
       for (long order : orders) {
         shop.confirm(chargeAndRefund(order));
@@ -74,17 +73,16 @@ class UntrackedRefundsTest {
       soakOnly = {POSTGRESQL, MARIADB, MYSQL})
   void remainderIsRefundedOnceAfterImport(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
-    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock, false)) {
+    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
       shop.importFrom(oldShop());
     }
     assertRemainderIsRefundedOnce(database, List.of(1L, 2L));
   }
 
   @Test
-  void remainderIsRefundedOnceAfterImportIntoSchemaVersion5() throws Exception {
+  void remainderIsRefundedOnceAfterImportIntoSchemaVersion5() {
     DataSource database = H2.newDatabase();
-    try (var classes = new ReleasedJarsClassLoader("v5");
-        CardShopDriver shop = classes.start(database, clock, false)) {
+    try (CardShopDriver shop = Release.VERSION_5.start(database, clock, false)) {
       shop.importFrom(oldShop());
     }
     assertRemainderIsRefundedOnce(database, List.of(1L, 2L));
@@ -105,16 +103,10 @@ class UntrackedRefundsTest {
     return payment;
   }
 
-  /**
-   * Refunds the first order with {@code sendRefunds}, and the second with the deprecated refund
-   * job.
-   */
+  /** Cancels the first order before the engine has a refund handler, and the second afterwards. */
   private void assertRemainderIsRefundedOnce(DataSource database, List<Long> orders) {
-    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock, true)) {
-      assertRemainderIsRefundedOnce(shop, orders.get(0));
-    }
-    try (CardShopDriver shop = new RepaymentsApiShopDriver(database, clock, true)) {
-      assertRemainderIsRefundedOnce(shop, orders.get(1));
+    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
+      orders.forEach(order -> assertRemainderIsRefundedOnce(shop, order));
     }
   }
 

@@ -1,5 +1,8 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.upgrade.RemovedCalls.call;
+import static io.orderingengine.upgrade.RemovedCalls.command;
+
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.contract.books.ApiVersion;
@@ -9,9 +12,8 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.Repayment;
-import io.orderingengine.order.Repayments;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,26 +21,26 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 /**
- * Drives a shop on version 6 of the engine, optionally through the deprecated payment calls. {@link
- * ReleasedJarsClassLoader} loads this class together with that version's jars.
+ * Drives a shop on schema version 6 or 7, optionally through the payment calls that preceded {@code
+ * Payments}.
  */
-@SuppressWarnings("deprecation")
 public final class Version6ShopDriver extends EngineShopFacade implements AutoCloseable {
   private final ApiVersion api;
 
   public Version6ShopDriver(
       DataSource database, Clock clock, boolean sharesRefunds, ApiVersion api) {
-    super(
-        engine(database, clock)
-            .sharedRefunds(sharesRefunds)
-            .repayments(api != ApiVersion.UNTRACKED)
-            .build());
+    super(build(engine(database, clock).sharedRefunds(sharesRefunds), api));
     this.api = api;
+  }
+
+  private static OrderingEngine build(OrderingEngineBuilder builder, ApiVersion api) {
+    call(builder, "repayments", api != ApiVersion.UNTRACKED);
+    return builder.build();
   }
 
   /** Creates or upgrades the tables, and returns a builder for an engine that uses them. */
   static OrderingEngineBuilder engine(DataSource database, Clock clock) {
-    Schema.in(database).createIfMissing();
+    Schema.in(database).migrate();
     return OrderingEngine.builder()
         .store(JdbiStore.of(database).build())
         .clock(clock)
@@ -57,7 +59,7 @@ public final class Version6ShopDriver extends EngineShopFacade implements AutoCl
     } else if (call.verb() == Operation.RECEIVED) {
       Orders orders =
           call.reason() == null ? engine.orders() : engine.orders().withReason(call.reason());
-      return orders.reportPayment(order, call.payment(), amount).isAccepted();
+      return command(orders, "reportPayment", order, call.payment(), amount).isAccepted();
     }
     return call.reason() == null && report(call, amount);
   }
@@ -68,18 +70,15 @@ public final class Version6ShopDriver extends EngineShopFacade implements AutoCl
    */
   private boolean confirm(OrderId id, String payment, Money amount) {
     Order order = engine.orders().find(id).orElseThrow();
-    return order.awaitsPayment()
+    return (boolean) call(order, "awaitsPayment")
         && order.toPay().equals(amount)
-        && engine.orders().confirmPayment(id, payment, amount).isAccepted();
+        && command(engine.orders(), "confirmPayment", id, payment, amount).isAccepted();
   }
 
   private boolean report(Call call, Money amount) {
-    Repayments repayments = engine.repayments();
-    String reference = call.payment();
-    String movement = call.reference();
-    return call.verb() == Operation.REFUNDED
-        ? repayments.returned(reference, movement, amount).isAccepted()
-        : repayments.failed(reference, movement, amount).isAccepted();
+    String name = call.verb() == Operation.REFUNDED ? "returned" : "failed";
+    return command(call(engine, "repayments"), name, call.payment(), call.reference(), amount)
+        .isAccepted();
   }
 
   @Override
@@ -87,12 +86,16 @@ public final class Version6ShopDriver extends EngineShopFacade implements AutoCl
     if (api == ApiVersion.LEDGER) {
       super.sendRefunds(provider);
     } else if (api == ApiVersion.REPAYMENTS) {
-      for (Repayment due : engine.repayments().due(PageRequest.oldestFirst(100)).items()) {
-        if (provider.apply(
-                new OwedRefund(
-                    due.id(), due.orderId().value(), due.reference(), due.amount().amount()))
-            != null) {
-          engine.repayments().done(due.id()).orElseThrow();
+      Object repayments = call(engine, "repayments");
+      for (Object due : ((Page<?>) call(repayments, "due", PageRequest.oldestFirst(100))).items()) {
+        var refund =
+            new OwedRefund(
+                (long) call(due, "id"),
+                ((OrderId) call(due, "orderId")).value(),
+                (String) call(due, "reference"),
+                ((Money) call(due, "amount")).amount());
+        if (provider.apply(refund) != null) {
+          command(repayments, "done", refund.id()).orElseThrow();
         }
       }
     }

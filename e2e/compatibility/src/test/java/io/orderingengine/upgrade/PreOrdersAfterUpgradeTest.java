@@ -1,7 +1,6 @@
 package io.orderingengine.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
@@ -16,19 +15,15 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
-import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
-/** Tests what the upgrade notes say about incoming units and a process of version 14. */
+/** Tests the rows that a version 14 process has left in an option with incoming units. */
 @Tag("everything")
-class PreOrdersDuringUpgradeTest {
+class PreOrdersAfterUpgradeTest {
   private static ProductOptionId announce(OrderingEngine engine) {
     NewProduct product = NewProduct.named("LP", Money.ZERO, 0);
     ProductOptionId lp = engine.catalog().add(product).orElseThrow().onlyOption().id();
@@ -37,12 +32,13 @@ class PreOrdersDuringUpgradeTest {
   }
 
   @OnEachDatabase
-  void version14SellsIncomingUnitsOnceButAddsTheirArrival(DatabaseKind kind) throws Exception {
+  void arrivalThatVersion14AddedToIncomingUnitsCanBeWithdrawn(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     try (OrderingEngine engine = open(database)) {
       ProductOptionId lp = announce(engine);
 
-      assertThat(onVersion14(database)).containsExactly("sold 10", "available 10");
+      assertThat(Release.VERSION_14.run(SellOutAndRestock.class, database))
+          .containsExactly("sold 10", "available 10");
 
       assertThat(engine.catalog().stockLevel(lp)).contains(new StockLevel(lp, 10, 10, 10, 0));
       assertThat(engine.audit().drifts()).isEmpty();
@@ -51,36 +47,15 @@ class PreOrdersDuringUpgradeTest {
     }
   }
 
-  @Test
-  void documentedStatementStopsOnlyOlderVersions() throws Exception {
-    DataSource database = DatabaseKind.H2.newDatabase();
-    open(database).close();
-    String sql =
-        Files.readAllLines(Path.of("../../UPGRADING.md")).stream()
-            .filter(line -> line.contains("VALUES (15, "))
-            .findAny()
-            .orElseThrow();
-    Jdbi.create(database).useHandle(handle -> handle.execute(sql));
-
-    assertThatThrownBy(() -> onVersion14(database)).hasStackTraceContaining("use a newer library");
-    open(database).close();
-  }
-
-  private static List<String> onVersion14(DataSource database) throws Exception {
-    return ReleasedJarsClassLoader.run(
-        CompatibleRelease.VERSION_14.folder, SellOutAndRestock.class, database, () -> {});
-  }
-
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
     return OrderingEngine.builder().store(JdbiStore.of(database).build()).build();
   }
 
   /** Sells the only option until it is sold out, and books a delivery of 10 units. */
-  public static final class SellOutAndRestock
-      implements BiFunction<DataSource, Runnable, List<String>> {
+  public static final class SellOutAndRestock implements Function<DataSource, List<String>> {
     @Override
-    public List<String> apply(DataSource database, Runnable upgrade) {
+    public List<String> apply(DataSource database) {
       try (OrderingEngine engine =
           OrderingEngine.builder().store(JdbiStore.of(database).build()).build()) {
         UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();

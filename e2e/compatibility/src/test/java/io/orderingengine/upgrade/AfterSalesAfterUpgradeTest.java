@@ -1,7 +1,6 @@
 package io.orderingengine.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
@@ -23,30 +22,27 @@ import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.io.IOException;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests what a version 8 process does with the kinds of order that version 9 adds. */
+/** Tests the rows that a version 8 process has left in the kinds of order that version 9 added. */
 @Tag("everything")
-class AfterSalesDuringUpgradeTest {
+class AfterSalesAfterUpgradeTest {
   private static final Money PRICE = Money.of(1_000);
   private static final Money PART = Money.of(300);
   private static final long REST = 700;
-  private static ReleasedJarsClassLoader classes;
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
-  private CardShopDriver older;
+  private final DataSource database = DatabaseKind.H2.newDatabase();
   private PaymentsApiShopDriver newer;
   private OrderingEngine engine;
   private Orders orders;
@@ -70,21 +66,9 @@ class AfterSalesDuringUpgradeTest {
     }
   }
 
-  @BeforeAll
-  static void loadRelease() throws IOException {
-    classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_8.folder);
-  }
-
-  @AfterAll
-  static void closeRelease() throws IOException {
-    classes.close();
-  }
-
   @BeforeEach
-  void start() throws Exception {
-    DataSource database = DatabaseKind.H2.newDatabase();
-    older = classes.start(PaymentsApiShopDriver.class, database, clock, true);
-    newer = new PaymentsApiShopDriver(database, clock, true);
+  void start() {
+    newer = new PaymentsApiShopDriver(database, clock);
     engine = newer.engine;
     orders = engine.orders();
   }
@@ -93,49 +77,32 @@ class AfterSalesDuringUpgradeTest {
   void stop() {
     List<String> drifts = newer.drifts();
     newer.close();
-    older.close();
+
     assertThat(drifts).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
-  void version8LosesNoUnitAndNoMoney(Kind kind) {
-    readsAndAudits(kind);
-    deliversEvents(kind);
+  void orderThatVersion8ChangedLosesNoUnitAndNoMoney(Kind kind) {
+
     recordsWebhooks(kind);
     cancels(kind);
     refunds(kind);
     shipsAndTakesBack(kind);
   }
 
-  private void readsAndAudits(Kind kind) {
-    long id = create(kind);
-    assertThat(older.toPay(id)).isZero();
-    assertThat(older.pendingRefundAmount(id)).isZero();
-    assertThat(older.reserved(unit(kind).value())).isOne();
-    assertThat(older.history(id).toString())
-        .contains(kind == Kind.CREDITED ? "REFUND_PAID_MANUALLY" : "PAID")
-        .doesNotContain("UNEXPLAINED");
-    assertThat(older.drifts())
-        .hasSize(kind.isExchange() ? 1 : 0)
-        .allMatch(drift -> drift.contains("status"));
-  }
-
-  private void deliversEvents(Kind kind) {
-    if (kind.isExchange()) {
-      assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("ORDER_EXCHANGED");
-      newer.deliverEvents();
-      clock.advance(Duration.ofMinutes(1));
-    }
-    older.deliverEvents();
-  }
-
   private void recordsWebhooks(Kind kind) {
     long id = create(kind);
-    older.report(new FakeCardProvider.Webhook(FakeCardProvider.Type.REVERSED, id, "dp" + id, REST));
-    assertThat(List.of(older.toPay(id), newer.toPay(id))).containsOnly(REST);
-    older.report(
-        new FakeCardProvider.Webhook(FakeCardProvider.Type.REINSTATED, id, "dp" + id, REST));
+    onVersion8(
+        older ->
+            older.report(
+                new FakeCardProvider.Webhook(FakeCardProvider.Type.REVERSED, id, "dp" + id, REST)));
+    assertThat(newer.toPay(id)).isEqualTo(REST);
+    onVersion8(
+        older ->
+            older.report(
+                new FakeCardProvider.Webhook(
+                    FakeCardProvider.Type.REINSTATED, id, "dp" + id, REST)));
     assertThat(current().state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(newer.drifts()).isEmpty();
     newer.refundUnit(id, unit(kind).value());
@@ -143,18 +110,16 @@ class AfterSalesDuringUpgradeTest {
   }
 
   private void cancels(Kind kind) {
-    long id = create(kind);
-    if (kind == Kind.EXCHANGED_AFTER_SHIPMENT) {
-      assertThatThrownBy(() -> older.cancel(id)).hasMessageContaining("shipped");
-    } else {
-      older.cancel(id);
+    if (kind != Kind.EXCHANGED_AFTER_SHIPMENT) {
+      long id = create(kind);
+      onVersion8(older -> older.cancel(id));
       assertEverythingIsBack(kind);
     }
   }
 
   private void refunds(Kind kind) {
     long id = create(kind);
-    older.refund(id, 100);
+    onVersion8(older -> older.refund(id, 100));
     assertThat(newer.pendingRefundAmount(id)).isEqualTo(100);
     assertThat(newer.drifts()).isEmpty();
     newer.refundUnit(id, unit(kind).value());
@@ -163,10 +128,10 @@ class AfterSalesDuringUpgradeTest {
 
   private void shipsAndTakesBack(Kind kind) {
     long id = create(kind);
-    older.ship(id);
+    onVersion8(older -> older.ship(id));
     assertThat(engine.catalog().stockLevel(unit(kind)))
         .contains(new StockLevel(unit(kind), 4, 0, 4, 0));
-    older.refundUnit(id, unit(kind).value());
+    onVersion8(older -> older.refundUnit(id, unit(kind).value()));
     if (kind.isExchange()) {
       assertThat(newer.pendingRefundAmount(id)).isZero();
       assertThat(newer.drifts()).isEmpty();
@@ -176,46 +141,38 @@ class AfterSalesDuringUpgradeTest {
   }
 
   @Test
-  void onlyVersion9ReleasesAClaim() {
-    older.cancel(place(newCart().claimCoupon(code)));
+  void claimThatVersion8DidNotReleaseCanBeUsedAndReleased() {
+    onVersion8(older -> older.cancel(place(newCart().claimCoupon(code))));
     assertThat(engine.coupons().findIssued(code, user).orElseThrow().status())
         .isEqualTo(IssuedCouponStatus.ISSUED);
     assertThat(engine.coupons().find(code).orElseThrow().remaining()).isZero();
-    assertThat(older.drifts()).isEmpty();
+    assertThat(newer.drifts()).isEmpty();
 
     long released = place(newCart().claimCoupon(code));
     newer.cancel(released);
-    older.report(provider.charge(released, REST));
-    older.deliverEvents();
+    onVersion8(older -> older.report(provider.charge(released, REST)));
+
     assertEverythingIsBack(Kind.CLAIMED);
     assertThat(engine.coupons().findIssued(code, user)).isEmpty();
     assertThat(engine.coupons().find(code).orElseThrow().remaining()).isOne();
-    assertThat(older.drifts()).hasSize(3).allMatch(drift -> drift.contains("coupon"));
-  }
-
-  @Test
-  void version8CannotReadTheReasonOfAnExchange() {
-    long id = create(Kind.CLAIMED);
-    orders
-        .withReason("too small")
-        .exchange(order, ReturnedItem.toStock(medium, 1), large, "k")
-        .orElseThrow();
-
-    assertThatThrownBy(() -> older.reasons(id)).hasStackTraceContaining("EXCHANGED");
-    assertThatThrownBy(() -> older.history(id)).hasStackTraceContaining("EXCHANGED");
   }
 
   @Test
   void manualRefundAndTopUpPassTheAuditAndAreNoStoreCredit() {
     long id = place(newCart());
-    older.report(provider.charge(id, PRICE.amount()));
-    older.ship(id);
-    older.exchangeThroughBalance(id, large.value());
+    List<String> history = new ArrayList<>();
+    onVersion8(
+        older -> {
+          older.report(provider.charge(id, PRICE.amount()));
+          older.ship(id);
+          older.exchangeThroughBalance(id, large.value());
+          history.addAll(older.history(id));
+        });
 
     assertThat(newer.drifts()).isEmpty();
-    assertThat(newer.reserved(large.value())).isOne();
+    assertThat(engine.catalog().stockLevel(large).orElseThrow().reserved()).isOne();
     assertThat(orders.account(order).orElseThrow().storeCredit()).isEqualTo(Money.ZERO);
-    assertThat(newer.history(id)).isEqualTo(older.history(id));
+    assertThat(newer.history(id)).isEqualTo(history);
   }
 
   private long create(Kind kind) {
@@ -233,9 +190,9 @@ class AfterSalesDuringUpgradeTest {
     if (kind == Kind.PARTLY_WAIVED) {
       orders.waive(order, PART, "waive " + id).orElseThrow();
     }
-    older.report(provider.charge(id, older.toPay(id)));
+    newer.report(provider.charge(id, newer.toPay(id)));
     if (kind == Kind.EXCHANGED_AFTER_SHIPMENT) {
-      older.ship(id);
+      newer.ship(id);
     }
     if (kind.isExchange()) {
       orders
@@ -284,5 +241,9 @@ class AfterSalesDuringUpgradeTest {
     for (ProductOptionId option : List.of(medium, large)) {
       assertThat(engine.catalog().stockLevel(option)).contains(new StockLevel(option, 5, 0, 5, 0));
     }
+  }
+
+  private void onVersion8(Consumer<CardShopDriver> calls) {
+    Release.VERSION_8.run(database, clock, calls);
   }
 }

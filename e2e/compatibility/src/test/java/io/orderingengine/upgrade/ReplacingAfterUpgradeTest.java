@@ -1,7 +1,6 @@
 package io.orderingengine.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.coupon.CouponId;
@@ -14,46 +13,30 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.value.Money;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests what a version 10 process does with a replaced order and its successor. */
+/** Tests the rows that a version 10 process has left in a replaced order and its successor. */
 @Tag("everything")
-class ReplacingDuringUpgradeTest {
-  private static ReleasedJarsClassLoader classes;
+class ReplacingAfterUpgradeTest {
 
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
   private final DataSource database = DatabaseKind.H2.newDatabase();
-  private CardShopDriver older;
+
   private PaymentsApiShopDriver newer;
   private OrderingEngine engine;
   private long placedByOlder;
   private Checkout cart;
 
-  @BeforeAll
-  static void loadRelease() throws IOException {
-    classes = new ReleasedJarsClassLoader(CompatibleRelease.VERSION_10.folder);
-  }
-
-  @AfterAll
-  static void closeRelease() throws IOException {
-    classes.close();
-  }
-
   @BeforeEach
-  void start() throws Exception {
-    older = classes.start(PaymentsApiShopDriver.class, database, clock, true);
-    placedByOlder = older.place();
-    newer = new PaymentsApiShopDriver(database, clock, true);
+  void start() {
+    Release.VERSION_10.run(database, clock, older -> placedByOlder = older.place());
+    newer = new PaymentsApiShopDriver(database, clock);
     engine = newer.engine;
     Order order = find(placedByOlder);
     cart = Checkout.by(order.userId()).item(order.items().get(0).optionId(), 2);
@@ -61,59 +44,42 @@ class ReplacingDuringUpgradeTest {
 
   @AfterEach
   void stop() {
-    List<List<String>> drifts = List.of(older.drifts(), newer.drifts());
+    List<String> drifts = newer.drifts();
     newer.close();
-    older.close();
-    assertThat(drifts).containsOnly(List.of());
+
+    assertThat(drifts).isEmpty();
   }
 
   @Test
-  void version10RefundsALatePaymentAndShipsTheSuccessor() {
+  void latePaymentThatVersion10RecordedIsRefunded() {
     long successor = replace(placedByOlder, cart);
 
-    older.report(provider.charge(placedByOlder, CardShopDriver.PRICE));
-    older.report(provider.charge(successor, 2 * CardShopDriver.PRICE));
-    older.ship(successor);
+    Release.VERSION_10.run(
+        database,
+        clock,
+        older -> {
+          older.report(provider.charge(placedByOlder, CardShopDriver.PRICE));
+          older.report(provider.charge(successor, 2 * CardShopDriver.PRICE));
+          older.ship(successor);
+        });
 
     assertThat(newer.pendingRefundAmount(placedByOlder)).isEqualTo(CardShopDriver.PRICE);
     assertThat(find(successor).state()).isEqualTo(OrderState.SHIPPED);
-    assertThat(older.history(placedByOlder).toString())
+    assertThat(newer.history(placedByOlder).toString())
         .contains("CANCELLED")
         .doesNotContain("UNEXPLAINED");
   }
 
   @Test
-  void version10ReleasesACodeThatPassedToTheSuccessor() {
+  void codeOfASuccessorThatVersion10CancelledIsReleased() {
     CouponId code = engine.coupons().create(NewCoupon.of(Money.of(300), 1)).orElseThrow().id();
     long first = replace(placedByOlder, cart.claimCoupon(code));
     long second = replace(first, cart.claimCoupon(code));
-    assertThat(older.drifts()).isEmpty();
+    assertThat(newer.drifts()).isEmpty();
 
-    older.cancel(second);
+    Release.VERSION_10.run(database, clock, older -> older.cancel(second));
 
     assertThat(engine.coupons().find(code).orElseThrow().remaining()).isOne();
-  }
-
-  @Test
-  void version10LeavesTheReplacementsEventToAnUpgradedProcess() {
-    replace(placedByOlder, cart);
-
-    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("REPLACED");
-    clock.advance(Duration.ofMinutes(10));
-    newer.deliverEvents();
-
-    assertThat(engine.events().waiting().since()).isNull();
-  }
-
-  @Test
-  void version10DeliversAllEventsAfterTheDocumentedRepair() throws IOException {
-    replace(placedByOlder, cart);
-    assertThatThrownBy(older::deliverEvents).hasStackTraceContaining("REPLACED");
-
-    DocumentedRepair.REPLACED_EVENTS.run(database);
-    older.deliverEvents();
-
-    assertThat(engine.events().waiting().since()).isNull();
   }
 
   private long replace(long order, Checkout next) {

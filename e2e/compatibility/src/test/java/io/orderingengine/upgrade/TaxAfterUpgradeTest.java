@@ -7,7 +7,6 @@ import io.orderingengine.audit.Drift;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
-import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -31,22 +30,25 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the carts of version 11, and what its processes do with an order that has tax rates. */
+/**
+ * Tests serialized carts, and the rows that a version 11 process has left in orders with tax rates.
+ */
 @Tag("everything")
-class TaxDuringUpgradeTest {
-  private static final String VERSION_11 = CompatibleRelease.VERSION_11.folder;
+class TaxAfterUpgradeTest {
 
   private final DataSource database = DatabaseKind.H2.newDatabase();
 
-  @Test
-  void serializedCartOfVersion11IsReplayedAndAcceptsRates() throws Exception {
-    Checkout cart = cartOfVersion11();
+  @ParameterizedTest
+  @EnumSource(names = {"VERSION_11", "PREVIOUS"})
+  void serializedCartIsReplayedAndAcceptsRates(Release release) throws Exception {
+    Checkout cart = cartOf(release);
     try (OrderingEngine engine = open(database)) {
       assertThat(cart.taxRates()).isNull();
       assertThat(engine.orders().place(cart, "key").wasReplayed()).isTrue();
@@ -58,17 +60,15 @@ class TaxDuringUpgradeTest {
   }
 
   @Test
-  void version11RefundsTheRightTaxButKeepsTheTaxOfAChangedCoupon() throws Exception {
-    Checkout cart = cartOfVersion11().tax(TaxRates.percentIncluded(25));
+  void refundOfVersion11HasTaxAndItsCouponChangeIsAudited() throws Exception {
+    Checkout cart = cartOf(Release.VERSION_11).tax(TaxRates.percentIncluded(25));
     try (OrderingEngine engine = open(database)) {
       CouponId code = engine.coupons().create(NewCoupon.percent(50, 1)).orElseThrow().id();
       OrderId paid = engine.orders().checkout(cart.externalId("paid")).orElseThrow().id();
       OrderId unpaid =
           engine.orders().place(cart.externalId("unpaid").claimCoupon(code)).orElseThrow().id();
 
-      assertThat(ReleasedJarsClassLoader.run(VERSION_11, ChangeOrders.class, database, () -> {}))
-          .as("audit of version 11")
-          .isEmpty();
+      Release.VERSION_11.run(ChangeOrders.class, database);
 
       assertThat(engine.orders().taxes(List.of(paid)).get(paid).refunds().values())
           .extracting(TaxBreakdown::tax)
@@ -80,15 +80,14 @@ class TaxDuringUpgradeTest {
 
   @Test
   void rollbackToVersion11KeepsTheTaxForTheNextUpgrade() throws Exception {
-    Checkout cart = cartOfVersion11().tax(TaxRates.percentAdded(10));
+    Checkout cart = cartOf(Release.VERSION_11).tax(TaxRates.percentAdded(10));
     LocalDate day = LocalDate.now(ZoneOffset.UTC);
     try (OrderingEngine engine = open(database)) {
       engine.orders().checkout(cart.externalId("paid")).orElseThrow();
       engine.orders().place(cart.externalId("unpaid")).orElseThrow();
     }
 
-    assertThat(ReleasedJarsClassLoader.run(VERSION_11, FinishOrders.class, database, () -> {}))
-        .contains("ORDER_PLACED", "ORDER_PAID", "ORDER_CANCELLED");
+    Release.VERSION_11.run(FinishOrders.class, database);
 
     try (OrderingEngine engine = open(database)) {
       assertThat(engine.reports().taxes(day, day.plusDays(1), ZoneOffset.UTC).total())
@@ -99,9 +98,8 @@ class TaxDuringUpgradeTest {
     }
   }
 
-  private Checkout cartOfVersion11() throws Exception {
-    String session =
-        ReleasedJarsClassLoader.run(VERSION_11, PlaceCart.class, database, () -> {}).get(0);
+  private Checkout cartOf(Release release) throws Exception {
+    String session = release.run(PlaceCart.class, database).get(0);
     try (var in =
         new ObjectInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(session)))) {
       return (Checkout) in.readObject();
@@ -114,9 +112,9 @@ class TaxDuringUpgradeTest {
   }
 
   /** Places a cart of 2,000, and returns its serialized form in Base64. */
-  public static final class PlaceCart implements BiFunction<DataSource, Runnable, List<String>> {
+  public static final class PlaceCart implements Function<DataSource, List<String>> {
     @Override
-    public List<String> apply(DataSource database, Runnable upgrade) {
+    public List<String> apply(DataSource database) {
       var bytes = new ByteArrayOutputStream();
       try (OrderingEngine engine = open(database);
           var out = new ObjectOutputStream(bytes)) {
@@ -136,10 +134,10 @@ class TaxDuringUpgradeTest {
     }
   }
 
-  /** Cancels one order, pays and partly refunds another, and returns the delivered events. */
-  public static final class FinishOrders implements BiFunction<DataSource, Runnable, List<String>> {
+  /** Cancels one order, and pays and partly refunds another. */
+  public static final class FinishOrders implements Function<DataSource, List<String>> {
     @Override
-    public List<String> apply(DataSource database, Runnable upgrade) {
+    public List<String> apply(DataSource database) {
       Schema.in(database).validate();
       try (OrderingEngine engine = open(database)) {
         Orders orders = engine.orders();
@@ -148,24 +146,22 @@ class TaxDuringUpgradeTest {
             orders.pay(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
         ReturnedItem one = ReturnedItem.toStock(order.items().get(0).optionId(), 1);
         orders.refundItems(order.id(), List.of(one)).orElseThrow();
-        List<String> types = new CopyOnWriteArrayList<>();
-        engine.events().deliver(Delivery.to(event -> types.add(event.type().name())));
-        return types;
+        return List.of();
       }
     }
   }
 
-  /** Refunds a unit of one order, removes the coupon of another, and returns the audit's drifts. */
-  public static final class ChangeOrders implements BiFunction<DataSource, Runnable, List<String>> {
+  /** Refunds a unit of one order, and removes the coupon of another. */
+  public static final class ChangeOrders implements Function<DataSource, List<String>> {
     @Override
-    public List<String> apply(DataSource database, Runnable upgrade) {
+    public List<String> apply(DataSource database) {
       try (OrderingEngine engine = open(database)) {
         Orders orders = engine.orders();
         Order paid = orders.findByExternalId("paid").orElseThrow();
         ReturnedItem one = ReturnedItem.toStock(paid.items().get(0).optionId(), 1);
         orders.refundItems(paid.id(), List.of(one)).orElseThrow();
         orders.removeCoupon(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
-        return engine.audit().drifts().stream().map(Drift::toString).toList();
+        return List.of();
       }
     }
   }

@@ -6,7 +6,6 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -20,27 +19,21 @@ import io.orderingengine.order.TaxRates;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests what UPGRADING.md says about a rollback to version 12. */
+/** Tests the rows that a rollback to version 12 has left in orders with reductions. */
 @Tag("everything")
-class ReductionsDuringUpgradeTest {
+class ReductionsAfterUpgradeTest {
   private final DataSource database = DatabaseKind.H2.newDatabase();
 
   @Test
-  void version12CancelsExactlyButDoesNotDeductFromAReturn() throws Exception {
+  void reductionThatVersion12DidNotDeductIsDeductedLaterOrAudited() {
     Map<String, Order> reduced = new HashMap<>();
     try (OrderingEngine engine = open(database)) {
       UserId ada =
@@ -77,16 +70,8 @@ class ReductionsDuringUpgradeTest {
               "fee")
           .orElseThrow();
     }
-    assertThat(ordersToPostpone())
-        .containsExactlyInAnyOrderElementsOf(
-            reduced.values().stream().map(order -> order.id().value()).toList());
 
-    assertThat(
-            ReleasedJarsClassLoader.run(
-                CompatibleRelease.VERSION_12.folder, FinishOrders.class, database, () -> {}))
-        .contains("ORDER_REFUNDED")
-        .filteredOn(line -> line.contains("amount of refund"))
-        .hasSize(1);
+    Release.VERSION_12.run(FinishOrders.class, database);
 
     try (OrderingEngine engine = open(database)) {
       Function<String, OrderDetails> details =
@@ -106,31 +91,17 @@ class ReductionsDuringUpgradeTest {
     }
   }
 
-  private List<Long> ordersToPostpone() throws IOException {
-    String sql =
-        Files.readAllLines(Path.of("../../UPGRADING.md")).stream()
-            .filter(line -> line.contains("FROM ordering_refund_part"))
-            .findAny()
-            .orElseThrow();
-    return Jdbi.create(database)
-        .withHandle(handle -> handle.createQuery(sql).mapTo(Long.class).list());
-  }
-
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
     return OrderingEngine.builder().store(JdbiStore.of(database).build()).events(true).build();
   }
 
-  /**
-   * Cancels an order and takes units of two others back. Returns the earlier events and the audit's
-   * drifts.
-   */
-  public static final class FinishOrders implements BiFunction<DataSource, Runnable, List<String>> {
+  /** Cancels an order and takes units of two others back. */
+  public static final class FinishOrders implements Function<DataSource, List<String>> {
     @Override
-    public List<String> apply(DataSource database, Runnable upgrade) {
+    public List<String> apply(DataSource database) {
       try (OrderingEngine engine = open(database)) {
-        List<String> seen = new CopyOnWriteArrayList<>();
-        engine.events().deliver(Delivery.to(event -> seen.add(event.type().name())));
+
         Orders orders = engine.orders();
         orders.cancel(orders.findByExternalId("cancelled").orElseThrow().id()).orElseThrow();
         Map.of("one", 1, "both", 2)
@@ -143,8 +114,7 @@ class ReductionsDuringUpgradeTest {
                           List.of(ReturnedItem.toStock(order.items().get(0).optionId(), units)))
                       .orElseThrow();
                 });
-        engine.audit().drifts().forEach(drift -> seen.add(drift.toString()));
-        return seen;
+        return List.of();
       }
     }
   }

@@ -1,0 +1,72 @@
+package io.orderingengine.upgrade;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javax.sql.DataSource;
+
+/**
+ * An earlier release whose jars are checked in. Only {@link #PREVIOUS} runs beside this version.
+ * The others write the rows that a test then reads.
+ */
+enum Release {
+  VERSION_4("v4"),
+  VERSION_5("v5"),
+  VERSION_6("v6"),
+  VERSION_7("v7"),
+  EARLY_VERSION_8("v8-early"),
+  VERSION_8("v8"),
+  VERSION_9("v9"),
+  VERSION_10("v10"),
+  VERSION_11("v11"),
+  VERSION_12("v12"),
+  VERSION_13("v13"),
+  VERSION_14("v14"),
+  PREVIOUS("v15");
+
+  /** The folder in {@code released} that holds the jars. */
+  final String folder;
+
+  Release(String folder) {
+    this.folder = folder;
+  }
+
+  /** Starts a shop. The previous release has its default settings, and older ones track refunds. */
+  CardShopDriver start(DataSource database, Clock clock) {
+    return start(database, clock, this != PREVIOUS);
+  }
+
+  /** Starts a shop with {@code repayments(true)}, or with the release's default. */
+  CardShopDriver start(DataSource database, Clock clock, boolean repayments) {
+    Class<?> driver =
+        compareTo(VERSION_6) < 0 ? RepaymentsApiShopDriver.class : PaymentsApiShopDriver.class;
+    return (CardShopDriver) create(driver, database, clock, repayments);
+  }
+
+  /** Starts a shop, makes the calls, and stops the shop. */
+  void run(DataSource database, Clock clock, Consumer<CardShopDriver> calls) {
+    try (CardShopDriver shop = start(database, clock)) {
+      calls.accept(shop);
+    }
+  }
+
+  /** Runs a program on this release, and returns the program's result. */
+  @SuppressWarnings("unchecked") // the loader reloads the same class
+  List<String> run(
+      Class<? extends Function<DataSource, List<String>>> program, DataSource database) {
+    return ((Function<DataSource, List<String>>) create(program)).apply(database);
+  }
+
+  /** Loads a test class together with this release's jars, and calls its public constructor. */
+  Object create(Class<?> type, Object... arguments) {
+    try {
+      return ReleasedJarsClassLoader.of(this)
+          .loadClass(type.getName())
+          .getConstructors()[0]
+          .newInstance(arguments);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(type.getSimpleName() + " did not start on " + this, e);
+    }
+  }
+}
