@@ -2,20 +2,28 @@ package io.orderingengine.spring.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.ProductSearchRows;
 import io.orderingengine.spi.StoreQueries;
 import java.lang.reflect.Proxy;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that pages do not read their products one by one. */
+/** Tests that pages do not read their products or exchanges one by one. */
 final class StoreCallsTest {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final ConsoleFixture shop =
@@ -65,5 +73,26 @@ final class StoreCallsTest {
   void orderPageReadsItsProductsTogether() {
     shop.orderPage(buy(30));
     assertThat(calls).contains("searchProducts").doesNotContain("product");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders", "orders.csv"})
+  void listReadsItsExchangesTogether(String list) {
+    List<ProductOptionId> sizes = shop.shirt(1);
+    Checkout cart = Checkout.by(shop.customer("Ada", 1_000)).item(sizes.get(0), 1);
+    Orders orders = shop.engine.orders();
+    Set<Integer> snapshots = new HashSet<>();
+    for (int i = 0; i < 3; i++) {
+      OrderId id = orders.checkout(cart).orElseThrow().id();
+      orders
+          .exchange(id, ReturnedItem.toStock(sizes.get(0), 1), sizes.get(1), "k" + i)
+          .orElseThrow();
+      shop.loadedPage(list); // a cold page can time out, and read twice
+      calls.clear();
+      assertThat(shop.loadedPage(list)).contains("1 × Shirt, M").doesNotContain("Shirt, S");
+      snapshots.add(Collections.frequency(calls, "orderSnapshot"));
+    }
+
+    assertThat(snapshots).hasSize(1).doesNotContain(0);
   }
 }

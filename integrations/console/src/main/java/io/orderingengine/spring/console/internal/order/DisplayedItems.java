@@ -3,24 +3,38 @@ package io.orderingengine.spring.console.internal.order;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Describes an order's items, so that an exchange looks like neither a refund nor a free item. */
 public record DisplayedItems(Order order, List<Exchange> exchanges) {
-  /** Reads the exchanges only if the order can have any, because lists show many orders. */
   public static DisplayedItems of(OrderingEngine engine, Order order) {
-    boolean mayBeExchanged =
-        order.items().stream().anyMatch(item -> !item.unitPrice().isPositive())
-            && order.items().stream().anyMatch(item -> item.refunded() > 0);
-    return new DisplayedItems(
-        order,
-        mayBeExchanged ? engine.orders().details(order.id()).orElseThrow().exchanges() : List.of());
+    return of(engine, List.of(order)).apply(order);
+  }
+
+  /** Returns the items of each of these orders. Reads all exchanges with at most one call. */
+  public static Function<Order, DisplayedItems> of(OrderingEngine engine, List<Order> orders) {
+    List<OrderId> ids =
+        orders.stream().filter(DisplayedItems::mayBeExchanged).map(Order::id).toList();
+    Map<OrderId, OrderDetails> details = ids.isEmpty() ? Map.of() : engine.orders().details(ids);
+    return order -> {
+      OrderDetails own = details.get(order.id());
+      return new DisplayedItems(order, own == null ? List.of() : own.exchanges());
+    };
+  }
+
+  private static boolean mayBeExchanged(Order order) {
+    return order.items().stream().anyMatch(item -> !item.unitPrice().isPositive())
+        && order.items().stream().anyMatch(item -> item.refunded() > 0);
   }
 
   /** Lists the ordered units, with replacements in place of the exchanged units. */

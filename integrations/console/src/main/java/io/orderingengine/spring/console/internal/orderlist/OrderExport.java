@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
     Map<OrderId, Money> netTax =
         taxes.isEmpty() ? Map.of() : engine.reports().netTax(taxes.keySet());
     Map<OrderId, Map<String, String>> metadata = engine.orders().metadata(ids);
+    Function<Order, DisplayedItems> items = DisplayedItems.of(engine, batch);
     Map<UserId, Optional<User>> customers = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
         .map(
@@ -97,7 +99,11 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
               String name = customer.map(User::name).orElse("");
               List<@Nullable Object> cells =
                   ChargeColumns.append(
-                      row(each, name, waived.getOrDefault(id, Money.ZERO)),
+                      row(
+                          each,
+                          name,
+                          items.apply(each.order()),
+                          waived.getOrDefault(id, Money.ZERO)),
                       charges.getOrDefault(id, Charges.ZERO));
               addTax(each, taxes.get(id), cells);
               addAddress(metadata.getOrDefault(id, Map.of()), context.rules().addressKeys(), cells);
@@ -150,7 +156,8 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
     }
   }
 
-  private List<@Nullable Object> row(OrderWithAccount listed, String customer, Money waived) {
+  private static List<@Nullable Object> row(
+      OrderWithAccount listed, String customer, DisplayedItems items, Money waived) {
     Order order = listed.order();
     OrderAccount account = listed.account();
     return Arrays.asList(
@@ -160,7 +167,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
         order.state(),
         order.userId().value(),
         customer,
-        DisplayedItems.of(engine, order).summary(),
+        items.summary(),
         order.discountAmount(),
         order.feeAmount(),
         order.paymentAmount(),

@@ -29,6 +29,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -162,6 +163,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
 
   private Html table(LocalizedHtml html, List<Order> orders) {
     ListedStates states = ListedStates.of(engine, orders);
+    Function<Order, DisplayedItems> items = DisplayedItems.of(engine, orders);
     return html.table(
         List.of(
             Message.ORDER,
@@ -171,18 +173,19 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
             Message.ITEMS,
             Message.TOTAL),
         OrderWithAccount.read(engine, orders)
-            .map(each -> row(html.context(), each, states))
+            .map(each -> row(html.context(), each, states, items.apply(each.order())))
             .toList());
   }
 
-  private List<Object> row(PageContext context, OrderWithAccount listed, ListedStates states) {
+  private List<Object> row(
+      PageContext context, OrderWithAccount listed, ListedStates states, DisplayedItems items) {
     Order order = listed.order();
     return List.of(
         Links.to(order.id()),
         order.createdAt(),
         Links.toCustomer(engine, order),
         states.status(context, listed),
-        DisplayedItems.of(engine, order).summary(),
+        items.summary(),
         order.paymentAmount());
   }
 }
