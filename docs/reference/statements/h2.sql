@@ -110,3 +110,141 @@ COMMIT;
 
 SET LOCK_TIMEOUT 2000;
 
+-- An order to be paid by card
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+BEGIN;
+
+UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2;
+
+INSERT INTO ordering_order (id, user_id, order_date, status, total_amount, discount_amount, payment_amount, expires_at, version, created_at, modified_at, is_shared, coupon_id, is_expired, own_discount) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?);
+
+INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share, refunded, restocked, created_at, modified_at, name) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?);
+
+INSERT INTO ordering_payment (id, order_id, status, amount, created_at, modified_at) VALUES (?, ?, ?, ?, ?, ?);
+
+INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id, created_at) VALUES (?, ?, ?, ?, ?, ?);
+
+UPDATE ordering_product_details AS t SET stock = t.stock + ?4, modified_at = GREATEST(t.modified_at, ?6) WHERE t.id = ?1 AND TRUE AND t.option_value IS NOT DISTINCT FROM ?2 AND t.price IS NOT DISTINCT FROM ?3 AND t.stock + ?4 >= 0 AND t.on_sale IS NOT DISTINCT FROM ?5 AND t.item_name IS NOT DISTINCT FROM ?7 AND t.per_customer IS NULL AND t.limit_option_id IS NULL AND t.counted_at IS NULL AND t.shortage IS NULL AND t.count_version IS NULL;
+
+COMMIT;
+
+SET LOCK_TIMEOUT 2000;
+
+-- A card payment
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments, p.id, p.order_id, p.status, p.amount, p.paid_at, p.reference, p.created_at, p.modified_at, i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, i.created_at, i.modified_at, i.name, i.customer_limit_id, i.charge, i.own_discount, i.shipped, i.returned FROM ordering_order AS t JOIN ordering_payment AS p ON p.order_id = t.id JOIN ordering_order_item AS i ON i.order_id = t.id WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.reference, t.received, t.is_refused, t.created_at, t.modified_at FROM ordering_outside_payment AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.reason, t.cause, t.reference, t.amount, t.done_at, t.created_at, t.modified_at, t.idempotency_key, t.movement, t.failed_at, t.claimed_until, t.kind, t.matched_amount, t.attempts, t.attempted_at, t.retry_at, t.last_error FROM ordering_repayment AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.reference, t.check_at, t.created_at, t.modified_at FROM ordering_open_payment AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM ordering_order AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SET LOCK_TIMEOUT 2000;
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+SELECT t0.id, t0.user_id, t0.issued_coupon_id, t0.order_date, t0.status, t0.total_amount, t0.discount_amount, t0.payment_amount, t0.external_id, t0.expires_at, t0.version, t0.created_at, t0.modified_at, t0.shipped_at, t0.fee_amount, t0.balance_amount, t0.other_refunds, t0.outside_amount, t0.is_shared, t0.accepted_at, t0.kept_amount, t0.chosen_balance_amount, t0.deducted_amount, t0.settled_amount, t0.coupon_id, t0.is_expired, t0.own_discount, t0.open_payments, t1.id, t1.order_id, t1.product_detail_id, t1.unit_price, t1.quantity, t1.discount_share, t1.refunded, t1.restocked, t1.created_at, t1.modified_at, t1.name, t1.customer_limit_id, t1.charge, t1.own_discount, t1.shipped, t1.returned, t2.id, t2.order_id, t2.status, t2.amount, t2.paid_at, t2.reference, t2.created_at, t2.modified_at, t3.id, t3.name, t3.created_at, t4.id, t4.order_id, t4.reference, t4.received, t4.is_refused, t4.created_at, t4.modified_at FROM UNNEST(CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS bigint ARRAY), CAST(? AS varchar ARRAY)) AS d(key0, key1, key2, key3, key4) LEFT JOIN ordering_order AS t0 ON t0.id = d.key0 LEFT JOIN ordering_order_item AS t1 ON t1.id = d.key1 LEFT JOIN ordering_payment AS t2 ON t2.id = d.key2 LEFT JOIN ordering_setting AS t3 ON t3.id = d.key3 LEFT JOIN ordering_outside_payment AS t4 ON t4.reference = d.key4 WHERE TRUE AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SET LOCK_TIMEOUT 2000;
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+BEGIN;
+
+UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2;
+
+INSERT INTO ordering_outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at) VALUES (?, ?, ?, ?, ?, ?, ?);
+
+UPDATE ordering_order AS t SET status = ?3, discount_amount = ?5, payment_amount = ?7, expires_at = ?9, version = ?11, modified_at = GREATEST(t.modified_at, ?12), coupon_id = ?14, is_expired = ?16, own_discount = ?18 WHERE t.id = ?1 AND TRUE AND t.issued_coupon_id IS NULL AND t.status IS NOT DISTINCT FROM ?2 AND t.discount_amount IS NOT DISTINCT FROM ?4 AND t.payment_amount IS NOT DISTINCT FROM ?6 AND t.expires_at IS NOT DISTINCT FROM ?8 AND t.version IS NOT DISTINCT FROM ?10 AND t.shipped_at IS NULL AND t.other_refunds IS NULL AND t.outside_amount IS NULL AND t.accepted_at IS NULL AND t.kept_amount IS NULL AND t.chosen_balance_amount IS NULL AND t.deducted_amount IS NULL AND t.settled_amount IS NULL AND t.coupon_id IS NOT DISTINCT FROM ?13 AND t.is_expired IS NOT DISTINCT FROM ?15 AND t.own_discount IS NOT DISTINCT FROM ?17 AND t.open_payments IS NULL;
+
+UPDATE ordering_payment AS t SET status = ?3, amount = ?5, paid_at = ?7, reference = ?9, modified_at = GREATEST(t.modified_at, ?10) WHERE t.id = ?1 AND TRUE AND t.status IS NOT DISTINCT FROM ?2 AND t.amount IS NOT DISTINCT FROM ?4 AND t.paid_at IS NOT DISTINCT FROM ?6 AND t.reference IS NOT DISTINCT FROM ?8;
+
+COMMIT;
+
+SET LOCK_TIMEOUT 2000;
+
+-- An order's details
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments, p.id, p.order_id, p.status, p.amount, p.paid_at, p.reference, p.created_at, p.modified_at, i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, i.created_at, i.modified_at, i.name, i.customer_limit_id, i.charge, i.own_discount, i.shipped, i.returned FROM ordering_order AS t JOIN ordering_payment AS p ON p.order_id = t.id JOIN ordering_order_item AS i ON i.order_id = t.id WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.shipment_id, t.order_id, t.order_item_id, t.product_detail_id, t.quantity, t.reference, t.created_at, t.voided_at FROM ordering_shipment_item AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.amount, t.created_at, t.balance_amount, t.deducted_amount, t.released_amount, t.returned_amount, t.units FROM ordering_refund AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.refund_id, t.order_item_id, t.quantity, t.price, t.discount_share, t.charge, t.withheld, t.created_at FROM ordering_refund_item AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.refund_id, t.order_item_id, t.amount, t.created_at FROM ordering_refund_part AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.percent_micros, t.is_default, t.is_included, t.rounding, t.gross_amount, t.tax_amount, t.created_at FROM ordering_order_tax AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.order_item_id, t.percent_micros, t.created_at FROM ordering_order_item_tax AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.metadata_key, t.metadata_value, t.created_at FROM ordering_order_metadata AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.version, t.kind, t.reason, t.created_at FROM ordering_order_reason AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM ordering_order AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SET LOCK_TIMEOUT 2000;
+
+-- An order's history
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments, p.id, p.order_id, p.status, p.amount, p.paid_at, p.reference, p.created_at, p.modified_at, i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, i.created_at, i.modified_at, i.name, i.customer_limit_id, i.charge, i.own_discount, i.shipped, i.returned FROM ordering_order AS t JOIN ordering_payment AS p ON p.order_id = t.id JOIN ordering_order_item AS i ON i.order_id = t.id WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.reference, t.received, t.is_refused, t.created_at, t.modified_at FROM ordering_outside_payment AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.reason, t.cause, t.reference, t.amount, t.done_at, t.created_at, t.modified_at, t.idempotency_key, t.movement, t.failed_at, t.claimed_until, t.kind, t.matched_amount, t.attempts, t.attempted_at, t.retry_at, t.last_error FROM ordering_repayment AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.shipment_id, t.order_id, t.order_item_id, t.product_detail_id, t.quantity, t.reference, t.created_at, t.voided_at FROM ordering_shipment_item AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.amount, t.created_at, t.balance_amount, t.deducted_amount, t.released_amount, t.returned_amount, t.units FROM ordering_refund AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.kind, t.amount, t.reference, t.created_at FROM ordering_order_change AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.order_id, t.version, t.kind, t.reason, t.created_at FROM ordering_order_reason AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.replaced_order_id, t.order_id, t.replacements, t.created_at FROM ordering_order_replacement AS t WHERE t.order_id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM ordering_order AS t WHERE t.id = ANY(?) AND CURRENT_TIMESTAMP IS NOT NULL;
+
+SET LOCK_TIMEOUT 2000;
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+SELECT t.id, t.balance_id, t.issued_coupon_id, t.amount, t.transaction_type, t.created_at, t.order_id, t.reason FROM ordering_balance_history AS t WHERE t.balance_id = ? AND t.order_id = ? AND t.created_at >= ? AND t.created_at <= ? AND CURRENT_TIMESTAMP IS NOT NULL ORDER BY t.created_at, t.id FETCH FIRST ? ROWS ONLY;
+
+SET LOCK_TIMEOUT 2000;
+
+CALL LOCK_TIMEOUT();
+
+SET LOCK_TIMEOUT 250;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM ordering_order AS t WHERE t.id = ? AND CURRENT_TIMESTAMP IS NOT NULL ORDER BY t.id FETCH FIRST ? ROWS ONLY;
+
+SET LOCK_TIMEOUT 2000;
+

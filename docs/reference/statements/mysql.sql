@@ -82,3 +82,96 @@ INSERT INTO ordering_command_key (scope, command, idempotency_key, content, resu
 COMMIT;
 SET innodb_lock_wait_timeout = @ordering_lock, lock_wait_timeout = @ordering_table, max_execution_time = @ordering_read, @ordering_lock = NULL, @ordering_table = NULL, @ordering_read = NULL;
 
+-- An order to be paid by card
+
+SET @ordering_lock = @@innodb_lock_wait_timeout, @ordering_table = @@lock_wait_timeout, @ordering_read = @@max_execution_time, innodb_lock_wait_timeout = 1, lock_wait_timeout = 1, max_execution_time = 0;
+ROLLBACK;
+SET @@transaction_isolation = 'READ-COMMITTED', @@transaction_read_only = @@GLOBAL.transaction_read_only;
+START TRANSACTION;
+SELECT ... AS token, @@transaction_isolation;
+UPDATE ordering_commit_marker AS t FORCE INDEX (PRIMARY) SET transaction_number = ..., used_at = CASE t.id WHEN 10006 THEN TIMESTAMP'...' END WHERE t.id IN (10006) AND 18446744073709551615 + IF(t.transaction_number < ..., 0, 1) > 0;
+DO ~0 + (ROW_COUNT() <> 1);
+INSERT INTO ordering_order (id, user_id, order_date, status, total_amount, discount_amount, payment_amount, expires_at, version, created_at, modified_at, is_shared, coupon_id, is_expired, own_discount) VALUES (52, 43, TIMESTAMP'...', 'PLACED', 40, 0, 40, TIMESTAMP'...', 1, TIMESTAMP'...', TIMESTAMP'...', 0, 0, 0, 0);
+INSERT INTO ordering_payment (id, order_id, status, amount, created_at, modified_at) VALUES (54, 52, 'PENDING', 40, TIMESTAMP'...', TIMESTAMP'...');
+UPDATE ordering_product_details AS t FORCE INDEX (PRIMARY) SET stock = t.stock + -1, modified_at = GREATEST(t.modified_at, TIMESTAMP'...') WHERE t.id IN (3) AND 18446744073709551615 + IF(TRUE AND t.option_value <=> CONVERT(UNHEX('726564') USING utf8mb4) COLLATE utf8mb4_0900_bin AND t.price <=> 40 AND t.stock + -1 >= 0 AND t.on_sale <=> 1 AND t.item_name <=> CONVERT(UNHEX('41636d65204d75672c20726564') USING utf8mb4) COLLATE utf8mb4_0900_bin AND t.per_customer IS NULL AND t.limit_option_id IS NULL AND t.counted_at IS NULL AND t.shortage IS NULL AND t.count_version IS NULL, 0, 1) > 0;
+DO ~0 + (ROW_COUNT() <> 1);
+INSERT INTO ordering_order_item (id, order_id, product_detail_id, unit_price, quantity, discount_share, refunded, restocked, created_at, modified_at, name) VALUES (53, 52, 3, 40, 1, 0, 0, 0, TIMESTAMP'...', TIMESTAMP'...', _utf8mb4 X'41636d65204d75672c20726564');
+INSERT INTO ordering_command_key (scope, command, idempotency_key, content, result_id, created_at) VALUES (43, _utf8mb4 X'6f72646572', _utf8mb4 X'70695f32', _utf8mb4 X'7778556f515251617246665951524f454e6e635174306668724d4a6f6a4b354b6b45376d4b337772735138', 52, TIMESTAMP'...');
+COMMIT;
+SET innodb_lock_wait_timeout = @ordering_lock, lock_wait_timeout = @ordering_table, max_execution_time = @ordering_read, @ordering_lock = NULL, @ordering_table = NULL, @ordering_read = NULL;
+
+-- A card payment
+
+ROLLBACK;
+SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
+START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
+SELECT ... AS token, @@transaction_isolation;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.user_id, t.issued_coupon_id, CAST(t.order_date AS BINARY), t.status, t.total_amount, t.discount_amount, t.payment_amount, CAST(t.external_id AS BINARY), CAST(t.expires_at AS BINARY), t.version, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.shipped_at AS BINARY), t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, CAST(t.accepted_at AS BINARY), t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments, p.id, p.order_id, p.status, p.amount, CAST(p.paid_at AS BINARY), CAST(p.reference AS BINARY), CAST(p.created_at AS BINARY), CAST(p.modified_at AS BINARY), i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, CAST(i.created_at AS BINARY), CAST(i.modified_at AS BINARY), CAST(i.name AS BINARY), i.customer_limit_id, i.charge, i.own_discount, i.shipped, i.returned FROM ordering_order AS t JOIN ordering_payment AS p ON p.order_id = t.id JOIN ordering_order_item AS i ON i.order_id = t.id WHERE t.id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, CAST(t.reference AS BINARY), t.received, t.is_refused, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY) FROM ordering_outside_payment AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, CAST(t.reason AS BINARY), CAST(t.cause AS BINARY), CAST(t.reference AS BINARY), t.amount, CAST(t.done_at AS BINARY), CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.idempotency_key AS BINARY), CAST(t.movement AS BINARY), CAST(t.failed_at AS BINARY), CAST(t.claimed_until AS BINARY), CAST(t.kind AS BINARY), t.matched_amount, t.attempts, CAST(t.attempted_at AS BINARY), CAST(t.retry_at AS BINARY), CAST(t.last_error AS BINARY) FROM ordering_repayment AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, CAST(t.reference AS BINARY), CAST(t.check_at AS BINARY), CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY) FROM ordering_open_payment AS t WHERE t.order_id = 52;
+ROLLBACK;
+
+ROLLBACK;
+SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
+START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
+SELECT ... AS token, @@transaction_isolation;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t0.id, t0.user_id, t0.issued_coupon_id, CAST(t0.order_date AS BINARY), t0.status, t0.total_amount, t0.discount_amount, t0.payment_amount, CAST(t0.external_id AS BINARY), CAST(t0.expires_at AS BINARY), t0.version, CAST(t0.created_at AS BINARY), CAST(t0.modified_at AS BINARY), CAST(t0.shipped_at AS BINARY), t0.fee_amount, t0.balance_amount, t0.other_refunds, t0.outside_amount, t0.is_shared, CAST(t0.accepted_at AS BINARY), t0.kept_amount, t0.chosen_balance_amount, t0.deducted_amount, t0.settled_amount, t0.coupon_id, t0.is_expired, t0.own_discount, t0.open_payments, t1.id, t1.order_id, t1.product_detail_id, t1.unit_price, t1.quantity, t1.discount_share, t1.refunded, t1.restocked, CAST(t1.created_at AS BINARY), CAST(t1.modified_at AS BINARY), CAST(t1.name AS BINARY), t1.customer_limit_id, t1.charge, t1.own_discount, t1.shipped, t1.returned, t2.id, t2.order_id, t2.status, t2.amount, CAST(t2.paid_at AS BINARY), CAST(t2.reference AS BINARY), CAST(t2.created_at AS BINARY), CAST(t2.modified_at AS BINARY), t3.id, CAST(t3.name AS BINARY), CAST(t3.created_at AS BINARY), t4.id, t4.order_id, CAST(t4.reference AS BINARY), t4.received, t4.is_refused, CAST(t4.created_at AS BINARY), CAST(t4.modified_at AS BINARY) FROM (SELECT 1) AS one LEFT JOIN ordering_order AS t0 ON t0.id IN (52) LEFT JOIN ordering_order_item AS t1 ON t1.id IN (53) LEFT JOIN ordering_payment AS t2 ON t2.id IN (54) LEFT JOIN ordering_setting AS t3 ON t3.id IN (1) LEFT JOIN ordering_outside_payment AS t4 ON t4.reference = CONVERT(UNHEX('70695f32') USING utf8mb4) COLLATE utf8mb4_0900_bin;
+ROLLBACK;
+
+SET @ordering_lock = @@innodb_lock_wait_timeout, @ordering_table = @@lock_wait_timeout, @ordering_read = @@max_execution_time, innodb_lock_wait_timeout = 1, lock_wait_timeout = 1, max_execution_time = 0;
+ROLLBACK;
+SET @@transaction_isolation = 'READ-COMMITTED', @@transaction_read_only = @@GLOBAL.transaction_read_only;
+START TRANSACTION;
+SELECT ... AS token, @@transaction_isolation;
+UPDATE ordering_commit_marker AS t FORCE INDEX (PRIMARY) SET transaction_number = ..., used_at = CASE t.id WHEN 10007 THEN TIMESTAMP'...' END WHERE t.id IN (10007) AND 18446744073709551615 + IF(t.transaction_number < ..., 0, 1) > 0;
+DO ~0 + (ROW_COUNT() <> 1);
+UPDATE ordering_order AS t FORCE INDEX (PRIMARY) SET status = 'PAID', discount_amount = 0, payment_amount = 40, expires_at = TIMESTAMP'...', version = 2, modified_at = GREATEST(t.modified_at, TIMESTAMP'...'), coupon_id = 0, is_expired = 0, own_discount = 0 WHERE t.id IN (52) AND 18446744073709551615 + IF(TRUE AND t.issued_coupon_id IS NULL AND t.status <=> 'PLACED' AND t.discount_amount <=> 0 AND t.payment_amount <=> 40 AND t.expires_at <=> TIMESTAMP'...' AND t.version <=> 1 AND t.shipped_at IS NULL AND t.other_refunds IS NULL AND t.outside_amount IS NULL AND t.accepted_at IS NULL AND t.kept_amount IS NULL AND t.chosen_balance_amount IS NULL AND t.deducted_amount IS NULL AND t.settled_amount IS NULL AND t.coupon_id <=> 0 AND t.is_expired <=> 0 AND t.own_discount <=> 0 AND t.open_payments IS NULL, 0, 1) > 0;
+DO ~0 + (ROW_COUNT() <> 1);
+UPDATE ordering_payment AS t FORCE INDEX (PRIMARY) SET status = 'PAID', amount = 40, paid_at = TIMESTAMP'...', reference = CONVERT(UNHEX('70695f32') USING utf8mb4) COLLATE utf8mb4_0900_bin, modified_at = GREATEST(t.modified_at, TIMESTAMP'...') WHERE t.id IN (54) AND 18446744073709551615 + IF(TRUE AND t.status <=> 'PENDING' AND t.amount <=> 40 AND t.paid_at <=> NULL AND t.reference <=> CONVERT(UNHEX(NULL) USING utf8mb4) COLLATE utf8mb4_0900_bin, 0, 1) > 0;
+DO ~0 + (ROW_COUNT() <> 1);
+INSERT INTO ordering_outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at) VALUES (56, 52, _utf8mb4 X'70695f32', 40, 0, TIMESTAMP'...', TIMESTAMP'...');
+COMMIT;
+SET innodb_lock_wait_timeout = @ordering_lock, lock_wait_timeout = @ordering_table, max_execution_time = @ordering_read, @ordering_lock = NULL, @ordering_table = NULL, @ordering_read = NULL;
+
+-- An order's details
+
+ROLLBACK;
+SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
+START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
+SELECT ... AS token, @@transaction_isolation;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.user_id, t.issued_coupon_id, CAST(t.order_date AS BINARY), t.status, t.total_amount, t.discount_amount, t.payment_amount, CAST(t.external_id AS BINARY), CAST(t.expires_at AS BINARY), t.version, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.shipped_at AS BINARY), t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, CAST(t.accepted_at AS BINARY), t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments, p.id, p.order_id, p.status, p.amount, CAST(p.paid_at AS BINARY), CAST(p.reference AS BINARY), CAST(p.created_at AS BINARY), CAST(p.modified_at AS BINARY), i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, CAST(i.created_at AS BINARY), CAST(i.modified_at AS BINARY), CAST(i.name AS BINARY), i.customer_limit_id, i.charge, i.own_discount, i.shipped, i.returned FROM ordering_order AS t JOIN ordering_payment AS p ON p.order_id = t.id JOIN ordering_order_item AS i ON i.order_id = t.id WHERE t.id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.shipment_id, t.order_id, t.order_item_id, t.product_detail_id, t.quantity, CAST(t.reference AS BINARY), CAST(t.created_at AS BINARY), CAST(t.voided_at AS BINARY) FROM ordering_shipment_item AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.amount, CAST(t.created_at AS BINARY), t.balance_amount, t.deducted_amount, t.released_amount, t.returned_amount, t.units FROM ordering_refund AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.refund_id, t.order_item_id, t.quantity, t.price, t.discount_share, t.charge, t.withheld, CAST(t.created_at AS BINARY) FROM ordering_refund_item AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.refund_id, t.order_item_id, t.amount, CAST(t.created_at AS BINARY) FROM ordering_refund_part AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.percent_micros, t.is_default, t.is_included, CAST(t.rounding AS BINARY), t.gross_amount, t.tax_amount, CAST(t.created_at AS BINARY) FROM ordering_order_tax AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.order_item_id, t.percent_micros, CAST(t.created_at AS BINARY) FROM ordering_order_item_tax AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, CAST(t.metadata_key AS BINARY), CAST(t.metadata_value AS BINARY), CAST(t.created_at AS BINARY) FROM ordering_order_metadata AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.version, t.kind, CAST(t.reason AS BINARY), CAST(t.created_at AS BINARY) FROM ordering_order_reason AS t WHERE t.order_id = 52;
+ROLLBACK;
+
+-- An order's history
+
+ROLLBACK;
+SET TRANSACTION ISOLATION LEVEL REPEATABLE READ;
+START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY;
+SELECT ... AS token, @@transaction_isolation;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.user_id, t.issued_coupon_id, CAST(t.order_date AS BINARY), t.status, t.total_amount, t.discount_amount, t.payment_amount, CAST(t.external_id AS BINARY), CAST(t.expires_at AS BINARY), t.version, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.shipped_at AS BINARY), t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, CAST(t.accepted_at AS BINARY), t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments, p.id, p.order_id, p.status, p.amount, CAST(p.paid_at AS BINARY), CAST(p.reference AS BINARY), CAST(p.created_at AS BINARY), CAST(p.modified_at AS BINARY), i.id, i.order_id, i.product_detail_id, i.unit_price, i.quantity, i.discount_share, i.refunded, i.restocked, CAST(i.created_at AS BINARY), CAST(i.modified_at AS BINARY), CAST(i.name AS BINARY), i.customer_limit_id, i.charge, i.own_discount, i.shipped, i.returned FROM ordering_order AS t JOIN ordering_payment AS p ON p.order_id = t.id JOIN ordering_order_item AS i ON i.order_id = t.id WHERE t.id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, CAST(t.reference AS BINARY), t.received, t.is_refused, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY) FROM ordering_outside_payment AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, CAST(t.reason AS BINARY), CAST(t.cause AS BINARY), CAST(t.reference AS BINARY), t.amount, CAST(t.done_at AS BINARY), CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.idempotency_key AS BINARY), CAST(t.movement AS BINARY), CAST(t.failed_at AS BINARY), CAST(t.claimed_until AS BINARY), CAST(t.kind AS BINARY), t.matched_amount, t.attempts, CAST(t.attempted_at AS BINARY), CAST(t.retry_at AS BINARY), CAST(t.last_error AS BINARY) FROM ordering_repayment AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.shipment_id, t.order_id, t.order_item_id, t.product_detail_id, t.quantity, CAST(t.reference AS BINARY), CAST(t.created_at AS BINARY), CAST(t.voided_at AS BINARY) FROM ordering_shipment_item AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.amount, CAST(t.created_at AS BINARY), t.balance_amount, t.deducted_amount, t.released_amount, t.returned_amount, t.units FROM ordering_refund AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.kind, t.amount, CAST(t.reference AS BINARY), CAST(t.created_at AS BINARY) FROM ordering_order_change AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.order_id, t.version, t.kind, CAST(t.reason AS BINARY), CAST(t.created_at AS BINARY) FROM ordering_order_reason AS t WHERE t.order_id = 52;
+SELECT /*+ MAX_EXECUTION_TIME(30000) SET_VAR(lock_wait_timeout = 1) */ t.id, t.replaced_order_id, t.order_id, t.replacements, CAST(t.created_at AS BINARY) FROM ordering_order_replacement AS t WHERE t.order_id = 52;
+ROLLBACK;
+
+SELECT ... AS token, @@transaction_isolation;
+
+SELECT t.id, t.balance_id, t.issued_coupon_id, t.amount, t.transaction_type, CAST(t.created_at AS BINARY), t.order_id, CAST(t.reason AS BINARY) FROM ordering_balance_history AS t WHERE t.balance_id = ? AND t.order_id = ? AND t.created_at >= ? AND t.created_at <= ? ORDER BY t.created_at, t.id LIMIT ?;
+
+SELECT ... AS token, @@transaction_isolation;
+
+SELECT t.id, t.user_id, t.issued_coupon_id, CAST(t.order_date AS BINARY), t.status, t.total_amount, t.discount_amount, t.payment_amount, CAST(t.external_id AS BINARY), CAST(t.expires_at AS BINARY), t.version, CAST(t.created_at AS BINARY), CAST(t.modified_at AS BINARY), CAST(t.shipped_at AS BINARY), t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, CAST(t.accepted_at AS BINARY), t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments FROM ordering_order AS t WHERE t.id = ? ORDER BY t.id LIMIT ?;
+

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -14,6 +15,7 @@ import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.testing.SettableClock;
@@ -32,9 +34,9 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 /**
- * Compares the SQL of three commands (coupon issue, checkout and refund) with the reviewed files in
- * {@code docs/reference/statements}. To accept changes, run this test with {@code
- * -Dstatements.accept}.
+ * Compares the SQL of a coupon issue, a checkout, a refund, a card payment and the queries of an
+ * order's page with the reviewed files in {@code docs/reference/statements}. To accept changes, run
+ * this test with {@code -Dstatements.accept}.
  */
 class SentStatementsTest {
   private static final Path DOCUMENTS = Path.of("..", "docs", "reference", "statements");
@@ -104,8 +106,27 @@ class SentStatementsTest {
         engine.orders().refundItems(order, back, "refund of " + name).orElseThrow();
         text = issue + checkout + drainStatements("A refund of one item");
       }
-      return text;
+      return text + cardPayment(engine, options.get(0));
     }
+  }
+
+  /** The first iteration stores the setting that comes with a shop's first payment. */
+  private String cardPayment(OrderingEngine engine, ProductOption option) {
+    UserId user = engine.users().register(NewUser.named("Cem")).orElseThrow().id();
+    String text = "";
+    for (String paymentId : List.of("pi_1", "pi_2")) {
+      sent.clear();
+      Order order =
+          engine.orders().place(Checkout.by(user).item(option.id(), 1), paymentId).orElseThrow();
+      text = drainStatements("An order to be paid by card");
+      TestPayments.payByCard(engine, order, paymentId);
+      text += drainStatements("A card payment");
+      assertThat(engine.orders().details(order.id())).isPresent();
+      text += drainStatements("An order's details");
+      assertThat(engine.orders().history(order.id())).isNotEmpty();
+      text += drainStatements("An order's history");
+    }
+    return text;
   }
 
   private String drainStatements(String what) {
