@@ -201,10 +201,11 @@ class StatementCountTest {
       commands.put("checkout with address, lines: " + lines, () -> shop.checkoutWithAddress(lines));
       commands.put("checkout with tax, lines: " + lines, () -> shop.checkoutWithTax(lines));
       commands.put("quote, lines: " + lines, () -> shop.quote(lines));
-      commands.put("metadata, orders: " + lines, () -> shop.metadata(lines));
+      // A single order is read with a plain query, and only two or more as a batch.
+      commands.put("metadata, other orders: " + lines, () -> shop.metadata(1 + lines));
       commands.put("pay, lines: " + lines, () -> shop.pay(lines));
       commands.put("cancel, lines: " + lines, () -> shop.cancel(lines));
-      commands.put("expireUnpaid, orders: " + lines, () -> shop.expire(lines));
+      commands.put("expiry, orders: " + lines, () -> shop.expire(lines));
     }
     commands.put("top-up", shop::topUp);
     commands.put("issue", shop::issue);
@@ -387,7 +388,7 @@ class StatementCountTest {
     return switch (command.replaceFirst("[, ].*", "")) {
       case "checkout", "place", "quote", "metadata" -> 1;
       case "issue" -> 2;
-      case "expireUnpaid" -> 6; // also searches for orders with open payments
+      case "expiry" -> 8; // also searches for open payments, and for refunds that nobody sends
       default -> 4;
     };
   }
