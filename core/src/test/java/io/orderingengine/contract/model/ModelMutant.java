@@ -28,15 +28,17 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
               RefundsCancellationTwice::new),
           new ModelMutant(
               "returns a late payment each time", "paid r", RefundsLatePaymentRepeatedly::new),
-          new ModelMutant(
-              "counts a refund that has failed", "MONEY_CHANGED", CountsFailedRefund::new),
+          new ModelMutant("counts a refund that has failed", "owed", CountsFailedRefund::new),
           new ModelMutant(
               "counts more as reinstated than was reversed", "owed", UncappedReinstatement::new),
           new ModelMutant(
-              "counts a sent refund again when it is reported", "owed", CountsSentRefundTwice::new),
+              "counts a sent refund again when it is reported",
+              "MONEY_CHANGED",
+              CountsSentRefundTwice::new),
           new ModelMutant(
               "counts a refused payment towards its order", "owed", CountsRefusedPayment::new),
-          new ModelMutant("takes an untyped event for a refund", "money", UntypedIsRefund::new),
+          new ModelMutant(
+              "takes an untyped event for a refund", "MONEY_CHANGED", UntypedIsRefund::new),
           new ModelMutant("keeps the points that covered a chargeback", "refund", KeepsPoints::new),
           new ModelMutant("treats a dashboard refund as a debt", "money", DashboardDebt::new),
           new ModelMutant("counts events before their payment", "MONEY_CHANGED", EarlyEffect::new),
