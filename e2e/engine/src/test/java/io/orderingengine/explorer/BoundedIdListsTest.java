@@ -14,6 +14,10 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.testing.SettableClock;
@@ -38,7 +42,7 @@ final class BoundedIdListsTest {
   private static final LocalDate DAY = LocalDate.of(2026, 3, 1);
   private static final int ORDERS = 1_010;
 
-  private static OrderingEngine engine(DefaultQueriesStore store) {
+  private static OrderingEngine engine(OrderingStore store) {
     Instant now = DAY.atStartOfDay(ZoneOffset.UTC).toInstant();
     return OrderingEngine.builder().store(store).clock(SettableClock.at(now)).build();
   }
@@ -90,10 +94,9 @@ final class BoundedIdListsTest {
   }
 
   @Test
-  void ordersOfWaiversWithoutChangeRowsAreReadInChunks() {
+  void ordersOfWaiversWithoutUnitsAreReadInChunks() {
     var store = new DefaultQueriesStore();
-    store.unwritten = Table.ORDER_CHANGES;
-    try (OrderingEngine engine = engine(store)) {
+    try (OrderingEngine engine = engine(new WithoutRefundUnits(store))) {
       for (OrderId order : placeOrders(engine)) {
         engine.orders().waive(order, Money.of(1), "waive" + order).orElseThrow();
       }
@@ -125,6 +128,26 @@ final class BoundedIdListsTest {
 
       assertThat(engine.audit().drifts()).isEmpty();
       assertThat(sizes).isNotEmpty().allMatch(size -> size <= 1_000);
+    }
+  }
+
+  /** Stores refunds without their units, like the rows from before schema version 7. */
+  private static final class WithoutRefundUnits extends ForwardingStore {
+    WithoutRefundUnits(OrderingStore store) {
+      super(store);
+    }
+
+    @Override
+    public void commit(Changes changes) {
+      Changes stored = changes.withoutInserts(Table.REFUNDS);
+      for (RefundRow row : changes.inserts(Table.REFUNDS)) {
+        Object[] values =
+            Table.REFUNDS.columns().stream()
+                .map(column -> column.name().equals("units") ? null : column.get(row))
+                .toArray();
+        stored = stored.with(Table.REFUNDS, Table.REFUNDS.row(values));
+      }
+      super.commit(stored);
     }
   }
 }

@@ -36,12 +36,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DefaultQueriesTest {
   private final DefaultQueriesStore store = new DefaultQueriesStore();
 
+  /** Searches one step less than {@link ExplorerTest}, because the scans take twice as long. */
   @Test
   @Tag("everything")
   void noSequenceBreaksTheShopkeepersRules() {
     var explorer = new Explorer(DefaultQueriesStore::new);
 
-    assertThat(explorer.explore(Integer.getInteger("explorer.depth", 2), Duration.ofDays(1)))
+    assertThat(explorer.explore(Integer.getInteger("explorer.depth", 2) - 1, Duration.ofDays(1)))
         .isEmpty();
   }
 

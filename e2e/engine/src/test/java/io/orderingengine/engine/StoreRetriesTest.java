@@ -11,38 +11,50 @@ import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.Grouping;
-import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the retries of failures that a dynamic proxy of the store throws. */
-class ProxiedStoreRetriesTest {
+/** Tests the retries of failures that the store throws. */
+class StoreRetriesTest {
   private final AtomicInteger calls = new AtomicInteger();
   private volatile Consumer<String> beforeCall = method -> {};
 
-  /** Like many proxies in tests, this one does not unwrap {@code InvocationTargetException}. */
   private OrderingEngine engine(boolean isGrouped, Duration timeout) {
-    OrderingStore store = InMemoryStore.create();
-    InvocationHandler handler =
-        (proxy, method, arguments) -> {
-          beforeCall.accept(method.getName());
-          return isGrouped && method.getName().equals("grouping")
-              ? Grouping.of(2, 1_000)
-              : method.invoke(store, arguments);
+    var store =
+        new ForwardingStore(InMemoryStore.create()) {
+          @Override
+          public <R> R asCommand(Duration left, Supplier<R> command) {
+            beforeCall.accept("asCommand");
+            return super.asCommand(left, command);
+          }
+
+          @Override
+          public void commit(Changes changes) {
+            beforeCall.accept("commit");
+            super.commit(changes);
+          }
+
+          @Override
+          public StoreQueries queries() {
+            beforeCall.accept("queries");
+            return super.queries();
+          }
         };
-    Class<?>[] types = {OrderingStore.class};
     return OrderingEngine.builder()
-        .store((OrderingStore) Proxy.newProxyInstance(types[0].getClassLoader(), types, handler))
+        .store(store)
+        .grouping(isGrouped ? Grouping.of(2, 1_000) : Grouping.none())
         .commandTimeout(timeout)
         .build();
   }
