@@ -28,6 +28,11 @@ class RequiredMethodsStoreTest extends StoreContractSuite {
     return () -> store;
   }
 
+  @Override
+  protected int sequences() {
+    return 100;
+  }
+
   private record RequiredMethodsStore(OrderingStore store) implements OrderingStore {
     @Override
     public Rows read(RowKeys keys) {
