@@ -2,6 +2,7 @@ package io.orderingengine.contract;
 
 import static io.orderingengine.order.OrderStatus.PAID;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.catalog.ProductOptionId;
@@ -120,9 +121,20 @@ public abstract class CopiedRowsContract extends StoreContract {
     assertThat(stock(red)).as("units in stock").isEqualTo(4);
   }
 
-  /** The largest id is as large as the Snowflake ids that some shops use. */
+  /** Some shops use Snowflake ids. A store may refuse them only by inheriting the default. */
+  @Test
+  void importedRowsCanHaveSnowflakeIdsUnlessTheStoreRefusesThem() throws NoSuchMethodException {
+    long id = 1L << 61;
+    if (store.getClass().getMethod("reserveIdsUpTo", long.class).isDefault()) {
+      assertThatThrownBy(() -> store.reserveIdsUpTo(id))
+          .isInstanceOf(UnsupportedOperationException.class);
+    } else {
+      importedRowsInDifferentTablesCanShareAnId(id);
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {3, 1_000_000, 1L << 61})
+  @ValueSource(longs = {3, 1_000_000})
   void importedRowsInDifferentTablesCanShareAnId(long id) {
     store.reserveIdsUpTo(id);
     store.reserveIdsUpTo(id);
