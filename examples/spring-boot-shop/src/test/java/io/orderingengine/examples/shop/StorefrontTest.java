@@ -120,7 +120,7 @@ final class StorefrontTest extends StorefrontFixture {
 
     assertThat(phone.get("/store/orders/" + second).status()).isEqualTo(200);
     assertThat(phone.get("/store/orders/" + first).status()).isEqualTo(404);
-    assertThat(engine.users().search("alice-" + email)).hasSize(1);
+    assertThat(engine.users().search("alice-" + email, 20)).hasSize(1);
   }
 
   @Test
@@ -252,7 +252,7 @@ final class StorefrontTest extends StorefrontFixture {
     Map<String, String> again = Map.of("name", "Eve", "email", email, "password", "another one");
 
     assertThat(other.post("/store/sign-up", again).text()).contains("has an account already");
-    assertThat(engine.users().search(email)).hasSize(1);
+    assertThat(engine.users().search(email, 20)).hasSize(1);
     for (String password : List.of("", "another one", "x".repeat(100))) {
       assertThat(logIn(other, email, password).text()).contains("is wrong");
       assertThat(logIn(other, "staff", password).text()).contains("is wrong");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
@@ -19,6 +20,7 @@ import io.orderingengine.examples.shop.demo.CustomerController.CustomerOverview;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.PaymentEvent;
@@ -108,10 +110,9 @@ final class CustomerMessagesTest {
   }
 
   @Test
-  void bothReleasedRoutesAddPoints() {
+  void customerAddsPoints() {
     assertThat(send("/" + ada + "/points?amount=100", "")).isNull();
-    assertThat(send("/" + ada + "/balance?amount=200", "")).isNull();
-    assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(13_00));
+    assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(11_00));
   }
 
   @Test
@@ -132,7 +133,12 @@ final class CustomerMessagesTest {
   }
 
   private Order lastOrder() {
-    return engine.orders().forUser(ada).page(PageRequest.newestFirst(1)).items().get(0);
+    return engine
+        .orders()
+        .forUser(ada)
+        .page(OrderQuery.all(), PageRequest.newestFirst(1))
+        .items()
+        .get(0);
   }
 
   @Test
@@ -144,7 +150,7 @@ final class CustomerMessagesTest {
 
     assertThat(send("/" + ada + "/orders/" + lastOrder().id() + "/cancel", "")).isNull();
     assertThat(engine.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(10_00));
-    engine.payments().sendRefunds(shop.getBean(DemoPayments.class), 100);
+    assertThat(engine.maintenance().runOnce(MaintenanceTask.REFUNDS).failures()).isEmpty();
     assertThat(engine.payments().history(lastOrder().id()))
         .extracting(each -> each.event().type(), each -> each.event().amount())
         .containsExactly(
@@ -193,7 +199,9 @@ final class CustomerMessagesTest {
     engine.catalog().changePrice(clock.id(), Money.of(25_00)).orElseThrow();
     assertThat(buy(basket(clock, 1, null, GOOD)))
         .startsWith("Prices have changed, and you have paid nothing.");
-    assertThat(engine.orders().forUser(ada).page(PageRequest.newestFirst(1)).items()).isEmpty();
+    assertThat(
+            engine.orders().forUser(ada).page(OrderQuery.all(), PageRequest.newestFirst(1)).items())
+        .isEmpty();
   }
 
   private @Nullable Reason whyCancelled() {
@@ -219,8 +227,8 @@ final class CustomerMessagesTest {
         .dontCatchUncaughtExceptions()
         .until(
             () -> {
-              engine.orders().expireUnpaid(100);
-              return !lastOrder().awaitsPayment();
+              assertThat(engine.maintenance().runOnce(MaintenanceTask.EXPIRY).failures()).isEmpty();
+              return lastOrder().state() == OrderState.EXPIRED;
             });
     assertThat(whyCancelled()).isEqualTo(Reason.NOT_PAID_IN_TIME);
   }

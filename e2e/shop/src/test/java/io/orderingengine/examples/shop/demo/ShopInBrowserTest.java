@@ -2,6 +2,7 @@ package io.orderingengine.examples.shop.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
@@ -11,7 +12,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
-import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
@@ -29,6 +30,7 @@ import org.openqa.selenium.support.ui.Select;
 final class ShopInBrowserTest {
   private static final String RED_MUG = "[aria-label='Add Mug, red']";
   private static final PageRequest NEWEST = PageRequest.newestFirst(10);
+  private static final OrderQuery PAID = OrderQuery.all().inState(OrderState.AWAITING_SHIPMENT);
 
   @AfterAll
   static void quitBrowser() {
@@ -111,7 +113,7 @@ final class ShopInBrowserTest {
       visit.until("the new price is there", () -> total(visit).equals("$16.00\n$18.00"));
       visit.click("#pay");
       awaitMessage(visit, "Prices have changed, and you have paid nothing. .*");
-      assertThat(visit.engine().orders().page(OrderStatus.PAID, NEWEST).items()).isEmpty();
+      assertThat(visit.engine().orders().page(PAID, NEWEST).items()).isEmpty();
       assertThat(basket(visit)).contains("$12.00\n$14.00");
       visit.click("#pay");
       awaitMessage(visit, "Thank you! Order \\d+ is paid: \\$8.00 by card and \\$10.00 in points.");
@@ -139,7 +141,7 @@ final class ShopInBrowserTest {
       visit.until("it is paid", () -> visit.find("#orders").getText().contains("Paid"));
       visit.browser.navigate().refresh();
       awaitMessage(visit, "Thank you! .*");
-      assertThat(visit.engine().orders().page(OrderStatus.PAID, NEWEST).items()).hasSize(1);
+      assertThat(visit.engine().orders().page(PAID, NEWEST).items()).hasSize(1);
       visit.until("the basket is empty", () -> basket(visit).equals("Nothing yet."));
     }
   }
@@ -165,13 +167,14 @@ final class ShopInBrowserTest {
       visit.until(
           "another card has paid it", () -> newestOrder(visit).contains("Paid $6.00 by card"));
 
-      Order first = orders.page(OrderStatus.CANCELLED, PageRequest.oldestFirst(1)).items().get(0);
+      OrderQuery cancelled = OrderQuery.all().inState(OrderState.CANCELLED);
+      Order first = orders.page(cancelled, PageRequest.oldestFirst(1)).items().get(0);
       Checkout cart = Checkout.by(first.userId()).item(first.items().get(0).optionId(), 3);
       orders.place(cart.payWithin(Duration.ofMillis(1))).orElseThrow();
       visit.until(
           "it has expired",
           () -> {
-            orders.expireUnpaid(1);
+            visit.engine().maintenance().runOnce(MaintenanceTask.EXPIRY);
             return newestOrder(visit).contains("it was not paid in time. You paid nothing.");
           });
 

@@ -136,7 +136,7 @@ final class CustomerController {
     return new Refunds(order.refundedAmount(), pending);
   }
 
-  @PostMapping({"/{user}/points", "/{user}/balance"})
+  @PostMapping("/{user}/points")
   Balance addPoints(
       @PathVariable UserId user, @RequestParam Money amount, @RequestHeader(KEY) String key) {
     return engine.balances().topUp(user, amount, key).orElseThrow();

@@ -100,7 +100,7 @@ final class CheckoutFlowTest {
     assertThatThrownBy(() -> submit(shown)).isInstanceOf(RejectedException.class);
     submit(form("Ada Byron"));
 
-    assertThat(shop.engine().users().search("Ada"))
+    assertThat(shop.engine().users().search("Ada", 20))
         .extracting(User::name)
         .containsExactly("Ada Byron");
   }
