@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -110,16 +111,14 @@ final class ModelComparison {
       try (OrderingEngine engine =
           settings(OrderingEngine.builder().store(store), clock, calls).build()) {
         var driver = new EngineDriver(engine, store, clock, false);
+        var days = new TreeSet<LocalDate>(List.of(LocalDate.ofInstant(START, ZoneOffset.UTC)));
         for (Call call : calls) {
           Objects.requireNonNull(driver.execute(call).get());
           ClosedMarkInvariant.assertHolds(engine, store);
+          days.add(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
         }
         var unused =
-            JournalInvariants.assertHold(
-                engine,
-                LocalDate.ofInstant(START, ZoneOffset.UTC),
-                LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC),
-                ZoneOffset.UTC);
+            JournalInvariants.assertHold(engine, days.first(), days.last(), ZoneOffset.UTC);
         return engine.audit().drifts();
       }
     }

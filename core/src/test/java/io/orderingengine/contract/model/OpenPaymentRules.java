@@ -44,6 +44,11 @@ final class OpenPaymentRules {
     Instant retryAt;
 
     Instant deadline;
+
+    /**
+     * What the payment had received after the previous call, or null if it has just been opened.
+     */
+    Long received;
   }
 
   OpenPaymentRules(ReferenceModel model, OrderRules orders, PaymentRules payments) {
@@ -100,8 +105,9 @@ final class OpenPaymentRules {
     for (OpenedPayment payment : opened.values()) {
       ModelPayment paid = model.rows.providerPayments.get(payment.reference);
       if (payments.due(payment.order) == 0 && paid != null && paid.order == payment.order) {
-        payment.isOpen &= !isComplete(paid);
+        payment.isOpen &= !(isComplete(paid) && mayClose(payment, paid));
       }
+      payment.received = paid == null ? 0 : paid.received;
       if (!payment.order.awaitsPayment() || !payment.order.expires.equals(payment.deadline)) {
         payment.retryAt = null;
         payment.deadline = payment.order.expires;
@@ -110,6 +116,13 @@ final class OpenPaymentRules {
         payment.checkAt = Instant.MIN;
       }
     }
+  }
+
+  /** A refused payment pays nothing, so only its opening or a further receipt can close it. */
+  private static boolean mayClose(OpenedPayment payment, ModelPayment paid) {
+    return !paid.isRefused
+        || payment.received == null
+        || (payment.received > 0 && paid.received > payment.received);
   }
 
   /** Returns whether a payment has paid its order, or has brought the whole price. */
