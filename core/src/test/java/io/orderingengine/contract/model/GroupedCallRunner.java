@@ -100,7 +100,7 @@ record GroupedCallRunner(
         calls.stream().<Supplier<Supplier<String>>>map(call -> () -> driver.execute(call)).toList();
     List<BackgroundCall<Supplier<String>>> group = groups.runAsGroup(made);
     List<Supplier<String>> answers = group.stream().map(BackgroundCall::result).toList();
-    assertThat(groups.groupCount()).as("groups of calls made together").isLessThanOrEqualTo(1);
+    assertThat(groups.groupCount()).as("groups of %s", calls).isLessThanOrEqualTo(1);
     return answers.stream().map(Supplier::get).toList();
   }
 }
