@@ -74,6 +74,8 @@ record GroupedCallRunner(
       withLedger.add(c.order());
     } else if (call instanceof Call.Exchange c) {
       withLedger.add(c.order());
+    } else if (call instanceof Call.WriteOff c) {
+      withLedger.add(c.order());
     } else if (call instanceof Call.OpenPayment c) {
       withLedger.add(c.order());
     }
