@@ -79,11 +79,6 @@ public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
                 .toList());
   }
 
-  public Page<Order> page(PageRequest request, QueryGateway.PageQuery<OrderRows> query) {
-    return pageOfStored(
-        request, (queries, keyset) -> StoredOrder.read(query.rows(queries, keyset), queries));
-  }
-
   public Page<Order> pageOfStored(PageRequest request, QueryGateway.PageQuery<StoredOrder> query) {
     return reader.page(
         request,

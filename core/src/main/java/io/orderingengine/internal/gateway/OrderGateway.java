@@ -70,19 +70,12 @@ public record OrderGateway(
   }
 
   /**
-   * Runs an operation on the order that owns another row, such as a refund.
+   * Runs an operation on the order that owns another row, such as a refund, with a key unless that
+   * is null.
    *
    * @param owner looks up the order's id; if the result is empty, the call is rejected with {@code
    *     notFound}
    */
-  public <T> Outcome<T> runOnOwner(
-      Function<StoreQueries, Optional<Long>> owner,
-      Rejection notFound,
-      OrderOperation<T> operation) {
-    return runOnOwner(owner, notFound, operation, null);
-  }
-
-  /** Runs an operation on the order that owns another row, with a key unless that is null. */
   public <T> Outcome<T> runOnOwner(
       Function<StoreQueries, Optional<Long>> owner,
       Rejection notFound,

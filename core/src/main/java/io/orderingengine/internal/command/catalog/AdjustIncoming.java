@@ -7,6 +7,7 @@ import io.orderingengine.catalog.StockOutOfRange;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IncomingStock;
 import io.orderingengine.internal.rows.StockEditor;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason to record in the stock history, or null
  */
 public record AdjustIncoming(ProductOptionId id, long units, @Nullable String reason)
-    implements ProductOptionCommand {
+    implements ProductOptionCommand, IdempotentCommand<ProductOption> {
   public static final String KIND = "adjust-incoming";
 
   @Override

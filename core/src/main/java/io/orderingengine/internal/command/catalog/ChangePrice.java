@@ -5,7 +5,6 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.value.Money;
@@ -21,11 +20,6 @@ public record ChangePrice(ProductOptionId id, Money price, @Nullable Money expec
   @Override
   public String kind() {
     return "change-price";
-  }
-
-  @Override
-  public void describe(Fingerprint fingerprint) {
-    fingerprint.number(id.value()).number(price.amount());
   }
 
   @Override

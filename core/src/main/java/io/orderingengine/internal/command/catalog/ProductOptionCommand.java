@@ -5,7 +5,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
-import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
@@ -15,7 +15,7 @@ import io.orderingengine.spi.Table;
 import java.time.Instant;
 
 /** A command that changes an option, and is rejected if the option does not exist. */
-interface ProductOptionCommand extends IdempotentCommand<ProductOption> {
+interface ProductOptionCommand extends ReadBackCommand<ProductOption> {
   ProductOptionId id();
 
   /** Accepts or rejects the command, given the option's current row. */

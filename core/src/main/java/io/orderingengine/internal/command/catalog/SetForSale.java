@@ -5,11 +5,13 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
+import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.ProductOptionRow;
 
 /** Puts an option on sale or takes it off sale. Does nothing if the value is unchanged. */
-public record SetForSale(ProductOptionId id, boolean forSale) implements ProductOptionCommand {
+public record SetForSale(ProductOptionId id, boolean forSale)
+    implements ProductOptionCommand, IdempotentCommand<ProductOption> {
   @Override
   public String kind() {
     return "set-on-sale";

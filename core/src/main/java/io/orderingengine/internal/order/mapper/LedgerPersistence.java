@@ -148,12 +148,6 @@ public final class LedgerPersistence {
         .filter(row -> source.paymentId(row.reference()).equals(payment.id()));
   }
 
-  /** Returns the current row of the ledger entry with the given id. */
-  public RepaymentRow row(long id) {
-    encode();
-    return modifiedAt(Objects.requireNonNull(rows.get(id)), ledger.now());
-  }
-
   /** The kind of change that a command has made to a ledger. */
   public enum Change {
     NONE,

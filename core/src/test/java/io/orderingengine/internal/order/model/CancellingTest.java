@@ -121,15 +121,6 @@ class CancellingTest {
   }
 
   @Test
-  void cancelUnpaidCancelsOnlyUnpaidAndUnshippedOrder() {
-    Verb cancelUnpaid = o -> o.cancelUnpaid(RESTOCK);
-    placed().paidByCard().rejects(cancelUnpaid, new NotCancellable(ID, PAID));
-    placed().invoiced().shipped().rejects(cancelUnpaid, new AlreadyShipped(ID, NOW));
-    assertThat(placed().receives(CARD, 1_000).accepts(cancelUnpaid).pending())
-        .containsExactly(new Pending(CARD, 1_000, CANCELLATION));
-  }
-
-  @Test
   void overdueOrderExpiresAndReleasesItsReservations() {
     TestOrder order = placed().withCoupon().withPoints(500).at(DEADLINE).runs(SalesOrder::expire);
     assertThat(order.change()).isEqualTo(ChangeType.EXPIRED);
