@@ -43,8 +43,7 @@ class ConcurrentSchemaCreationTest {
    */
   private void start(String url) throws IOException {
     for (int i = 0; i < PROCESSES; i++) {
-      ProcessBuilder process =
-          ChildJvm.of(SchemaInstallerMain.class, url, i % 2 == 0 ? "create" : "migrate");
+      ProcessBuilder process = ChildJvm.of(SchemaInstallerMain.class, url);
       processes.add(process.redirectErrorStream(true).start());
     }
   }

@@ -18,15 +18,10 @@ final class SchemaInstallerMain {
 
   public static void main(String[] arguments) throws IOException {
     DataSource dataSource = DatabaseKind.at(arguments[0]);
-    boolean migrates = arguments[1].equals("migrate");
+
     var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String prefix = input.readLine(); prefix != null; prefix = input.readLine()) {
-      Schema schema = Schema.in(dataSource).tablePrefix(prefix);
-      if (migrates) {
-        schema.migrate();
-      } else {
-        schema.migrate();
-      }
+      Schema.in(dataSource).tablePrefix(prefix).migrate();
       System.out.println(DONE);
     }
   }

@@ -6,7 +6,6 @@ import io.orderingengine.internal.command.order.ExpireOrders;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.gateway.CommandGateway;
-import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.isolation.IsolatedRun;
 import io.orderingengine.internal.isolation.ReadableRows;
@@ -49,7 +48,6 @@ final class ExpiryRun {
 
   private static final OrderSelection SELECTION = OrderOperation.cancel().selection();
 
-  private final OrderGateway calls;
   private final CommandGateway gateway;
   private final QueryGateway reader;
   private final GracePeriod period;
@@ -61,11 +59,11 @@ final class ExpiryRun {
 
   private int expired;
 
-  ExpiryRun(OrderGateway calls, GracePeriod period, int max, IsolatedRun run) {
-    this.calls = calls;
+  ExpiryRun(CommandGateway gateway, GracePeriod period, int max, IsolatedRun run) {
+
     this.period = period;
     this.run = run;
-    gateway = calls.gateway();
+    this.gateway = gateway;
     reader = gateway.reader();
     this.max = max;
   }

@@ -43,7 +43,8 @@ public final class OrderExpiry {
    * @param hasCloser whether the caller also {@linkplain #closePayments closes payments}
    */
   public int expire(int max, boolean hasCloser, Supervisor supervisor) {
-    return new ExpiryRun(calls, new GracePeriod(grace, hasCloser), max, unexpired.begin(supervisor))
+    return new ExpiryRun(
+            calls.gateway(), new GracePeriod(grace, hasCloser), max, unexpired.begin(supervisor))
         .execute();
   }
 }

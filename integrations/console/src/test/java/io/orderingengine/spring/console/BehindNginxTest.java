@@ -8,6 +8,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -73,7 +74,7 @@ final class BehindNginxTest {
 
   private String send(String request) throws Exception {
     try (var server = new ConsoleServer(shop, folder);
-        var socket = new Socket("127.0.0.1", server.port())) {
+        var socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       socket.setSoTimeout(120_000);
       socket.getOutputStream().write(request.replace("PORT", "" + server.port()).getBytes(UTF_8));
       socket.shutdownOutput(); // Tomcat then closes the connection after its response

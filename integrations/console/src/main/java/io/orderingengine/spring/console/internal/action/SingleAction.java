@@ -99,7 +99,7 @@ public record SingleAction(
               form.render(action));
     }
     try {
-      return run(context, action, submission)
+      return run(action, submission)
           .fold(
               done -> done(context, action.target(), done, submission),
               rejection -> rejected(form, rejection, submission));
@@ -146,8 +146,7 @@ public record SingleAction(
     }
   }
 
-  private static Outcome<ActionResult> run(
-      PageContext context, PreparedAction action, Submission submission) {
+  private static Outcome<ActionResult> run(PreparedAction action, Submission submission) {
     try {
       return action.command().get();
     } catch (StoreException | InvalidInputException | InvalidArgumentException nothingWritten) {
