@@ -150,6 +150,11 @@ final class OrderPaymentBreakdown {
     return Math.max(0, used + received() - settled - cost);
   }
 
+  /** Returns the overpayment that has gone back through providers. */
+  long refundedOverpayment() {
+    return settled;
+  }
+
   /** Returns the provider payments. */
   List<SourceRow> providerPayments() {
     return providerPayments;

@@ -56,25 +56,68 @@ final class ProviderPaymentCopier {
       Changes.Builder rows) {
     long id = order.row().id();
     RepaymentReason reason = order.isLive() ? RepaymentReason.REFUND : RepaymentReason.CANCELLATION;
-    List<PaymentShare> parts = parts(order, reference, received - refunded, refunded);
+    List<PaymentShare> parts =
+        withRefundedOverpayment(order, parts(order, reference, received - refunded, refunded));
     for (PaymentShare part : parts) {
       String name = uniqueReference(order, part.reference);
       rows.insert(
           Table.OUTSIDE_PAYMENTS,
-          new OutsidePaymentRow(ids.next(), id, name, part.kept + part.refunded, false, at, at));
+          new OutsidePaymentRow(ids.next(), id, name, part.total(), false, at, at));
       if (part.refunded > 0) {
         rows.insert(
             Table.REPAYMENTS,
             RepaymentRow.imported(ids.next(), id, reason.name(), name, part.refunded, at));
       }
+      if (part.overpaid > 0) {
+        String unusable = RepaymentReason.UNUSABLE_PAYMENT.name();
+        rows.insert(
+            Table.REPAYMENTS,
+            RepaymentRow.imported(ids.next(), id, unusable, name, part.overpaid, at));
+      }
     }
-    return parts.size() == 1 && parts.get(0).reference.equals(reference);
+    return parts.size() == 1
+        && parts.get(0).reference.equals(reference)
+        && parts.get(0).overpaid == 0;
   }
 
   /**
-   * One provider payment, split into the amount that the shop kept and the amount that it refunded.
+   * One provider payment, split into the amount that the shop kept, the refunds of the order, and
+   * the overpayment that the shop has sent back.
    */
-  private record PaymentShare(String reference, long kept, long refunded) {}
+  private record PaymentShare(String reference, long kept, long refunded, long overpaid) {
+    long total() {
+      return kept + refunded + overpaid;
+    }
+  }
+
+  /**
+   * Adds the overpayments that have gone back. Without them, the provider's next report of such a
+   * payment would look like new money, and be refunded a second time.
+   */
+  private static List<PaymentShare> withRefundedOverpayment(
+      SourceOrder order, List<PaymentShare> parts) {
+    Map<String, PaymentShare> all = new LinkedHashMap<>();
+    parts.forEach(part -> all.put(part.reference, part));
+    long rest = order.money().refundedOverpayment();
+    for (var payment : amountsByReference(order).entrySet()) {
+      String name = payment.getKey();
+      PaymentShare part = all.getOrDefault(name, new PaymentShare(name, 0, 0, 0));
+      long overpaid = Math.min(rest, payment.getValue() - part.total());
+      if (!name.isEmpty() && overpaid > 0) {
+        all.put(name, new PaymentShare(name, part.kept, part.refunded, overpaid));
+        rest -= overpaid;
+      }
+    }
+    return List.copyOf(all.values());
+  }
+
+  private static Map<String, Long> amountsByReference(SourceOrder order) {
+    Map<String, Long> amounts = new LinkedHashMap<>();
+    for (SourceRow payment : order.money().providerPayments()) {
+      amounts.merge(payment.textOrEmpty("reference"), payment.amount("amount"), Long::sum);
+    }
+    return amounts;
+  }
 
   /**
    * Distributes an order's kept and refunded amounts over its payments. The first payment receives
@@ -92,12 +135,12 @@ final class ProviderPaymentCopier {
       long shareKept = Math.min(remainingKept, Math.max(0, amount - returned));
       long shareRefunded = Math.min(remainingRefunded, amount - shareKept);
       String name = other.getKey().isEmpty() ? inventReference(order) : other.getKey();
-      parts.add(new PaymentShare(name, shareKept, shareRefunded));
+      parts.add(new PaymentShare(name, shareKept, shareRefunded, 0));
       remainingKept -= shareKept;
       remainingRefunded -= shareRefunded;
     }
-    parts.add(0, new PaymentShare(first, remainingKept, remainingRefunded));
-    parts.removeIf(part -> part.kept + part.refunded == 0);
+    parts.add(0, new PaymentShare(first, remainingKept, remainingRefunded, 0));
+    parts.removeIf(part -> part.total() == 0);
     return parts;
   }
 
@@ -108,10 +151,7 @@ final class ProviderPaymentCopier {
    * cover the total, because they may be copies.
    */
   private static Map<String, Long> otherPayments(SourceOrder order, String first, long total) {
-    Map<String, Long> amounts = new LinkedHashMap<>();
-    for (SourceRow payment : order.money().providerPayments()) {
-      amounts.merge(payment.textOrEmpty("reference"), payment.amount("amount"), Long::sum);
-    }
+    Map<String, Long> amounts = amountsByReference(order);
     long unnamed = Objects.requireNonNullElse(amounts.remove(""), 0L);
     long uncovered = total - amounts.values().stream().mapToLong(Long::longValue).sum();
     boolean hasReference = amounts.remove(first) != null;

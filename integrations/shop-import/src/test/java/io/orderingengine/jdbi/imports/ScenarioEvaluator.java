@@ -9,6 +9,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
@@ -82,6 +83,13 @@ final class ScenarioEvaluator {
           var item = ReturnedItem.toStock(option(words, 2), number(words, 1));
           return describeRefunds(
               order(words, 3), id -> engine.orders().refundItems(id, List.of(item)));
+        });
+    steps.put(
+        "account of order *",
+        words -> {
+          OrderAccount account = engine.orders().account(order(words, 1)).orElseThrow();
+          return "%s sold, %s refunded"
+              .formatted(account.sales().amount(), account.refunds().amount());
         });
     steps.put("owed for order *", words -> money(0, pendingRefunds(order(words, 1))));
     steps.put("told to return money for order *", words -> yes(isToReturn(words.group(1))));
