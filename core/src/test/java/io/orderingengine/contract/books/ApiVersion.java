@@ -14,7 +14,7 @@ public enum ApiVersion {
   /** Schema version 6 with the payment ledger. */
   LEDGER,
   /**
-   * Schema version 6 with the deprecated repayments API. A refund recorded through that API lacks
+   * Schema version 6 with that release's repayments API. A refund recorded through that API lacks
    * either a type or an id.
    */
   REPAYMENTS,

@@ -46,7 +46,7 @@ final class ExpectedOrderAmounts {
    *
    * <ul>
    *   <li>an event that arrives before its payment is received (only in schema version 6);
-   *   <li>an event that the deprecated API matches to a refund by amount;
+   *   <li>an event that version 6's repayments API matches to a refund by amount;
    *   <li>a refund event for a refund that was first recorded without a type.
    * </ul>
    */

@@ -1,2 +1,2 @@
-/** The tests of the API and the data of earlier releases. */
+/** The tests of the API's layout, and of the data of earlier releases. */
 package io.orderingengine.compatibility;
