@@ -46,6 +46,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -195,6 +196,10 @@ public abstract class CommitContract extends StoreContract {
       engine.orders().checkout(cart(ada, red, 1), key).orElseThrow();
       clock.advance(Duration.ofDays(1));
     }
+    assertThat(store.queries().keys(Instant.EPOCH, clock.instant(), 2))
+        .as("the oldest keys, up to the limit")
+        .containsExactly(
+            store.queries().find(orderKey(ada, "a")), store.queries().find(orderKey(ada, "b")));
     assertThat(purgeKeys(Duration.ofDays(3).plusSeconds(1))).isZero();
     assertThat(purgeKeys(Duration.ofHours(60))).isOne();
     assertThat(store.queries().find(orderKey(ada, "a"))).isNull();

@@ -273,7 +273,7 @@ public abstract class UsersContract extends StoreContract {
 
   @Test
   @Tag("storage")
-  void searchReturnsTwentyNewestMatches() {
+  void searchReturnsNewestMatchesUpToLimit() {
     for (int i = 0; i < 22; i++) {
       clock.set(START.plusSeconds(i == 10 ? 100 : i / 2));
       register("Ada " + i, null);

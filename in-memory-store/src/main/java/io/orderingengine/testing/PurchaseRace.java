@@ -43,7 +43,7 @@ final class PurchaseRace<T> {
   private T buy(User user) throws Exception {
     ready.countDown();
     start.await();
-    return Objects.requireNonNull(purchase.call(user), "the purchase returned null");
+    return purchase.call(user);
   }
 
   /**

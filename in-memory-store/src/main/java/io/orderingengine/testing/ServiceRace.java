@@ -46,7 +46,7 @@ final class ServiceRace<T> {
       rejected.merge(code.apply(thrown).orElseThrow(() -> thrown), 1, Integer::sum);
       return Optional.empty();
     }
-    return Optional.of(Objects.requireNonNull(result, "the service returned null"));
+    return Optional.of(result);
   }
 
   /** Returns the code of the first {@link RejectedException} in the chain of causes. */

@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Deletes old idempotency keys. Thread-safe. */
 public final class IdempotencyKeyPurger {
-  private static final int READ_BATCH_SIZE = 50_000;
   private static final int DELETE_BATCH_SIZE = 1_000;
 
   private final CommandGateway gateway;
@@ -55,7 +54,7 @@ public final class IdempotencyKeyPurger {
     Instant begin = Instant.EPOCH;
     while (!run.isOver()) {
       Instant from = begin;
-      int wanted = Math.min(READ_BATCH_SIZE, max - deleted.get());
+      int wanted = max - deleted.get();
       int limit = wanted + run.setAsideCount();
       List<CommandKeyRow> found = retry.run(() -> store.queries().keys(from, end, limit));
       List<CommandKeyRow> keys =

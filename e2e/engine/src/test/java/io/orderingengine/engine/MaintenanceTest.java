@@ -220,16 +220,16 @@ final class MaintenanceTest {
   }
 
   @Test
-  void purgeReadsNoMoreIdempotencyKeysThanItDeletes() {
+  void purgeReadsIdempotencyKeysInBatches() {
     OrderingStore real = InMemoryStore.create();
-    List<Object> read = new ArrayList<>();
+    List<Integer> batches = new ArrayList<>();
     StoreQueries queries =
         proxy(
             StoreQueries.class,
             (self, method, arguments) -> {
               Object result = method.invoke(real.queries(), arguments);
               if (method.getName().equals("keys")) {
-                read.addAll((List<?>) result);
+                batches.add(((List<?>) result).size());
               }
               return result;
             });
@@ -240,14 +240,14 @@ final class MaintenanceTest {
                 method.getName().equals("queries") ? queries : method.invoke(real, arguments));
     SettableClock clock = shop.clock();
     try (OrderingEngine other = OrderingEngine.builder().store(store).clock(clock).build()) {
-      for (int i = 0; i < 5; i++) {
+      for (int i = 0; i < 10_001; i++) {
         other.users().register(NewUser.named("Ada"), "key-" + i).orElseThrow();
       }
       clock.advance(DAY.multipliedBy(2));
       other.users().register(NewUser.named("Bob"), "young").orElseThrow();
-      assertThat(TestMaintenance.purgeKeys(other, DAY)).isEqualTo(5);
+      assertThat(TestMaintenance.purgeKeys(other, DAY)).isEqualTo(10_001);
     }
-    assertThat(read).hasSize(5);
+    assertThat(batches).containsExactly(10_000, 1);
   }
 
   @Test

@@ -93,7 +93,7 @@ final class NamingStrategiesTest {
   }
 
   @Test
-  void derivedPropertyKeepsItsReleasedName() throws Exception {
+  void derivedPropertyKeepsItsNameInStoredJson() throws Exception {
     Object value = JsonSamples.of(DelayedEvents.class);
     for (Naming naming : NAMINGS) {
       List<Map<?, ?>> written =
