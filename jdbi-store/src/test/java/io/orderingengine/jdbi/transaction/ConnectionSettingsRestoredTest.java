@@ -330,10 +330,12 @@ class ConnectionSettingsRestoredTest {
           prefix + "product_details",
           () -> assertThatThrownBy(shop::buy).isInstanceOf(StoreTimeoutException.class));
       assertUnchanged.run();
-      TestSql.execute(database, "DROP TABLE " + prefix + "stock_adjustment");
+      String table = prefix + "stock_adjustment";
+      TestSql.execute(database, "ALTER TABLE %s RENAME TO %s_away".formatted(table, table));
       assertThatThrownBy(() -> store.queries().chunk(Table.STOCK_ADJUSTMENTS, 0, 1))
           .isInstanceOf(DatabaseException.class);
       assertUnchanged.run();
+      TestSql.execute(database, "ALTER TABLE %s_away RENAME TO %s".formatted(table, table));
     }
     assertUnchanged.run();
   }
