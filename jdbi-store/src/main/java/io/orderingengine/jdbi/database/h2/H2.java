@@ -106,10 +106,18 @@ public final class H2 implements Database {
 
   /** Lists tables only for an administrator, because H2 hides the rights from other users. */
   @Override
-  public String rightsQuery() {
+  public String rightsQuery(Handle handle) {
+    String user = grantee(handle).get(0);
+    // Reads the columns by position, because OLD_INFORMATION_SCHEMA gives them other names.
+    boolean isAdmin =
+        handle
+            .createQuery("SELECT * FROM INFORMATION_SCHEMA.USERS")
+            .map((row, context) -> user.equalsIgnoreCase(row.getString(1)) && row.getBoolean(2))
+            .list()
+            .contains(true);
     return "SELECT TABLE_NAME, TRUE, TRUE, TRUE, TRUE FROM INFORMATION_SCHEMA.TABLES"
-        + " WHERE TABLE_SCHEMA = CURRENT_SCHEMA AND TABLE_NAME ILIKE ? AND EXISTS (SELECT 1"
-        + " FROM INFORMATION_SCHEMA.USERS WHERE UPPER(USER_NAME) = UPPER(CURRENT_USER) AND IS_ADMIN)";
+        + " WHERE TABLE_SCHEMA = CURRENT_SCHEMA AND TABLE_NAME ILIKE ? AND "
+        + isAdmin;
   }
 
   /**

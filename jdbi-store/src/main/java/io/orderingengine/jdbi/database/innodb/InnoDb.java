@@ -55,7 +55,7 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
 
   /** Reads the columns' rights, which include those of roles, but not {@code DELETE}. */
   @Override
-  public String rightsQuery() {
+  public String rightsQuery(Handle handle) {
     return "SELECT TABLE_NAME, MAX(PRIVILEGES LIKE '%select%'), MAX(PRIVILEGES LIKE '%insert%'),"
         + " MAX(PRIVILEGES LIKE '%update%'), NULL FROM INFORMATION_SCHEMA.COLUMNS"
         + " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME LIKE ? GROUP BY TABLE_NAME";

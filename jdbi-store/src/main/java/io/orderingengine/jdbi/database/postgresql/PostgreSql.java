@@ -144,7 +144,7 @@ public final class PostgreSql implements Database {
   }
 
   @Override
-  public String rightsQuery() {
+  public String rightsQuery(Handle handle) {
     return "SELECT t.relname, has_any_column_privilege(t.oid, 'SELECT'),"
         + " has_any_column_privilege(t.oid, 'INSERT'), has_any_column_privilege(t.oid, 'UPDATE'),"
         + " has_table_privilege(t.oid, 'DELETE')"
