@@ -38,9 +38,6 @@ class ConcurrentSchemaCreationTest {
     processes.forEach(Process::destroyForcibly);
   }
 
-  /**
-   * Starts the processes. Half of them call {@code migrate}, and the others call {@code migrate}.
-   */
   private void start(String url) throws IOException {
     for (int i = 0; i < PROCESSES; i++) {
       ProcessBuilder process = ChildJvm.of(SchemaInstallerMain.class, url);
