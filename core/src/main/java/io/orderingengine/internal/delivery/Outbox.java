@@ -60,8 +60,12 @@ public final class Outbox {
   /** A lease is used only if at least this much of its time remains. */
   static final Duration MIN_REMAINING_LEASE = LEASE.dividedBy(2);
 
-  /** How long a round may look for the rows that are not locked, so that its leases last. */
-  static final Duration MAX_ISOLATION_TIME = Duration.ofSeconds(5);
+  /**
+   * How long a round may look for the rows that are not locked. This is less than {@link
+   * #MIN_REMAINING_LEASE}, so that its leases last. One locked row can cost four lock timeouts,
+   * which take a second each on MySQL.
+   */
+  static final Duration MAX_ISOLATION_TIME = Duration.ofSeconds(10);
 
   /**
    * The expiry time that marks an outbox partition as not leased. This time is in the past on every

@@ -21,6 +21,7 @@ import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
@@ -548,6 +549,33 @@ class BadItemsTest {
 
           assertThat(engine.events().waiting().count()).isZero();
           assertThat(most).hasValueBetween(1, 2);
+        });
+  }
+
+  /** MySQL waits a whole second for a lock, and the search meets the locked row four times. */
+  @Test
+  void lockedEventHoldsBackNoOtherOnABusyDatabase() {
+    var locked = new AtomicReference<EventRow>();
+    run(
+        it -> it.eventDelivery(Delivery.to(event -> {})),
+        () -> {
+          Stream.generate(this::place).limit(400).forEach(order -> {});
+          beforeCommit =
+              changes -> {
+                List<EventRow> deleted = changes.deletes(Table.EVENTS);
+                deleted.stream().findFirst().ifPresent(first -> locked.compareAndSet(null, first));
+                calls += changes.inserts(Table.EVENT_DELAYS).size();
+                pause(0.1);
+                if (deleted.stream().anyMatch(event -> event.equals(locked.get()))) {
+                  pause(1);
+                  throw new StoreTimeoutException("locked");
+                }
+              };
+          engine.maintenance().start(MaintenanceTask.EVENTS);
+          pause(MINUTE);
+
+          assertThat(store.queries().chunk(Table.EVENTS, 0, 1_000)).containsExactly(locked.get());
+          assertThat(calls).as("subjects that were held back").isOne();
         });
   }
 
