@@ -15,6 +15,7 @@ module io.orderingengine.core {
   exports io.orderingengine.support to
       io.orderingengine.imports,
       io.orderingengine.jdbi,
+      io.orderingengine.memory,
       io.orderingengine.spring,
       io.orderingengine.spring.console,
       io.orderingengine.stripe;

@@ -15,11 +15,14 @@ import io.orderingengine.internal.maintenance.MaintenanceRunner;
 import io.orderingengine.internal.maintenance.MaintenanceWork;
 import io.orderingengine.internal.maintenance.PeriodicTask;
 import io.orderingengine.internal.maintenance.TaskFailures;
+import io.orderingengine.internal.maintenance.TaskOwner;
 import io.orderingengine.internal.maintenance.TaskRun;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.support.ConfiguredHandlers;
 import io.orderingengine.support.FailureStreak;
+import io.orderingengine.support.HeapData;
 import io.orderingengine.support.Require;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,14 +57,20 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   /** Fewer failed runs are normal, for example during a failover. */
   private static final int MIN_FAILED_RUNS = 3;
 
+  private static final String STARTER = "maintenance";
+  private static final String CLOSER = "open-payments";
+
   private final MaintenanceWork work;
   private final MaintenanceSettings settings;
   private final MaintenanceSettings fromBuilder;
   private final MaintenanceRunner runner = new MaintenanceRunner();
+  private final TaskOwner<EngineMaintenance> owner = new TaskOwner<>(this, runner);
+  private final AutomaticStart automatic;
   private final RunningMaintenance handle = new RunningMaintenance(this::stop);
   private final Map<MaintenanceTask, TaskFailures> failuresByTask = new ConcurrentHashMap<>();
 
-  EngineMaintenance(MaintenanceWork work, MaintenanceSettings settings) {
+  EngineMaintenance(MaintenanceWork work, MaintenanceSettings settings, OrderingStore store) {
+    automatic = new AutomaticStart(store);
     this.work = work;
     this.settings = settings;
     fromBuilder = settings.copy();
@@ -80,23 +90,59 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
     return settings.get(type);
   }
 
+  /** Starts a thread that starts each task once it is enabled and {@link AutomaticStart} agrees. */
+  void startAutomatically(OrderingStore store) {
+    if (!settings.hasHandler() && store.queries() instanceof HeapData data) {
+      data.retain(this);
+      owner.setWeak(true);
+    }
+    Duration interval = AutomaticStart.INTERVAL;
+    TaskRun.Batch batch = owner.batch((self, run) -> self.startDueTasks());
+    runner.start(
+        List.of(new PeriodicTask("START", STARTER, interval, interval, batch, new TaskFailures())),
+        null);
+  }
+
+  private boolean startDueTasks() {
+    if (automatic.isStoreWritable()) {
+      Set<MaintenanceTask> tasks = enabled().keySet();
+      tasks.removeIf(automatic::isPostponed);
+      runner.ifRunning(STARTER, () -> startLoops(tasks));
+    }
+    return false;
+  }
+
+  @Override
+  public void cancelAutomaticStart() {
+    runner.cancel(STARTER);
+  }
+
   @Override
   public RunningMaintenance start(MaintenanceTask... only) {
     runner.requireOpen();
-    Map<MaintenanceTask, TaskRun.Batch> tasks = select(only);
-    if (only.length == 0 && work.writesEvents() && !tasks.containsKey(EVENTS)) {
+    Set<MaintenanceTask> tasks = select(only).keySet();
+    if (only.length == 0 && work.writesEvents() && !tasks.contains(EVENTS)) {
       TaskRun.LOGGER.log(
           Level.INFO,
           "events are on, but this engine has no eventDelivery: they stay in the store until"
               + " another process delivers them");
     }
-    boolean deliversEvents = tasks.remove(EVENTS) != null;
-    runner.start(
-        periodic(tasks),
-        deliversEvents
-            ? () -> work.startRelay(requireNonNull(settings.delivery), failuresOf(EVENTS)::addLoop)
-            : null);
+    startLoops(tasks);
     return handle;
+  }
+
+  private void startLoops(Set<MaintenanceTask> tasks) {
+    if (settings.hasHandler()) {
+      owner.setWeak(false); // a handler's effects outlive the store
+    }
+    runner.start(periodic(tasks), tasks.contains(EVENTS) ? this::startRelay : null);
+  }
+
+  private Runnable startRelay() {
+    return work.startRelay(
+        requireNonNull(settings.delivery),
+        event -> requireNonNull(settings.delivery).handler().handle(event),
+        failuresOf(EVENTS)::addLoop);
   }
 
   private void stop() {
@@ -136,27 +182,42 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   }
 
   /**
-   * Wraps each maintenance task in a periodic background task. If a payment closer is set, order
-   * expiry gets an additional task that closes open payments at the provider.
+   * Returns the loops of the tasks, whose batches use the settings of their time. If a payment
+   * closer is set, order expiry gets an additional loop that closes open payments at the provider.
    */
-  private List<PeriodicTask> periodic(Map<MaintenanceTask, TaskRun.Batch> tasks) {
-    List<PeriodicTask> periodic = new ArrayList<>();
-    tasks.forEach(
-        (task, batch) ->
-            periodic.add(
-                new PeriodicTask(
-                    task.name(), threadName(task), interval(task), batch, failuresOf(task))));
-    PaymentCloser closer = settings.paymentCloser;
-    if (tasks.containsKey(EXPIRY) && closer != null) {
-      periodic.add(
-          new PeriodicTask(
-              EXPIRY.name(),
-              "open-payments",
-              interval(EXPIRY),
-              closing(closer),
-              failuresOf(EXPIRY)));
+  private List<PeriodicTask> periodic(Set<MaintenanceTask> tasks) {
+    List<PeriodicTask> loops = new ArrayList<>();
+    for (MaintenanceTask task : tasks) {
+      if (task != EVENTS) {
+        loops.add(loop(task, threadName(task), (self, run) -> self.batch(task).handle(run)));
+      }
     }
-    return periodic;
+    if (settings.paymentCloser != null
+        && (tasks.contains(EXPIRY) || runner.isRunning(threadName(EXPIRY)))) {
+      loops.add(loop(EXPIRY, CLOSER, EngineMaintenance::closePayments));
+    }
+    return loops;
+  }
+
+  private PeriodicTask loop(
+      MaintenanceTask task, String threadName, BiPredicate<EngineMaintenance, TaskRun> batch) {
+    return new PeriodicTask(
+        task.name(),
+        threadName,
+        Duration.ZERO,
+        interval(task),
+        owner.batch(batch),
+        failuresOf(task));
+  }
+
+  private TaskRun.Batch batch(MaintenanceTask task) {
+    return task == EXPIRY
+        ? run -> work.expireOrders(runner.isRunning(CLOSER), run)
+        : requireNonNull(enabled().get(task));
+  }
+
+  private boolean closePayments(TaskRun run) {
+    return closing(requireNonNull(settings.paymentCloser)).handle(run);
   }
 
   private static String threadName(MaintenanceTask task) {
@@ -174,6 +235,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
     if (closer != null) {
       tasks.computeIfPresent(EXPIRY, (task, expiry) -> withClosing(expiry, closer));
     }
+    automatic.postpone(tasks.keySet());
     return work.outsideTransaction(() -> run(tasks));
   }
 

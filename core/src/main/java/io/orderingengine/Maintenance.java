@@ -14,8 +14,11 @@ import java.util.List;
  *         .refundHandler(cardRefunds)
  *         .eventDelivery(Delivery.to(warehouse::send))
  *         .build();
- * engine.maintenance().start();
  * }</pre>
+ *
+ * <p>The engine starts its tasks five seconds after it was built, unless its maintenance is
+ * {@linkplain OrderingEngineBuilder#manualMaintenance manual}. It starts none while its store is
+ * read-only, and no task that {@link #runOnce} has run within the last minute.
  *
  * <p>Without arguments, {@link #start} and {@link #runOnce} run every {@link MaintenanceTask} that
  * the engine's settings enable. If a task fails, even with an {@link Error}, the failure is logged
@@ -27,7 +30,8 @@ public interface Maintenance {
   /**
    * Starts tasks on daemon threads, which run until the engine is closed. Each task has its own
    * thread, starts immediately, and runs again after a failure. A task that is already running is
-   * not started again.
+   * not started again. Only manual maintenance needs this call; otherwise the tasks merely start
+   * earlier, and the others still start by themselves.
    *
    * @param only the tasks to start; if empty, all enabled tasks
    * @return a handle that stops all tasks without closing the engine

@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Configures {@link Maintenance} after the engine is built. Use this class if a handler needs a
- * reference to the engine, because such a handler cannot be created before the engine is built. A
- * change applies only to tasks that are started or run afterwards. Thread-safe.
+ * reference to the engine, because such a handler cannot be created before the engine is built.
+ * Thread-safe.
+ *
+ * <p>A running task uses a new handler from its next run, but a running event delivery keeps its
+ * threads, timeout and attempts. A task that a change enables starts within five seconds, unless
+ * the maintenance is {@linkplain OrderingEngineBuilder#manualMaintenance manual}.
  *
  * <pre>{@code
  * MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(new Mailer(engine)));
- * engine.maintenance().start();
  * }</pre>
  */
 public final class MaintenanceSettings {
@@ -75,6 +78,10 @@ public final class MaintenanceSettings {
       return type.cast(delivery);
     }
     return type.cast(type == RefundHandler.class ? refundHandler : paymentCloser);
+  }
+
+  boolean hasHandler() {
+    return refundHandler != null || paymentCloser != null || delivery != null;
   }
 
   /** Returns a copy, because one builder can build several engines. */

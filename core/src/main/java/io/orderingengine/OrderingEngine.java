@@ -117,11 +117,7 @@ public interface OrderingEngine extends AutoCloseable {
    */
   Events events();
 
-  /**
-   * Returns the engine's background tasks. Every application must run them, usually with {@code
-   * maintenance().start()}; otherwise expired orders keep their stock reserved. The Spring Boot
-   * starter starts the tasks automatically.
-   */
+  /** Returns the engine's background tasks, which start by themselves. */
   Maintenance maintenance();
 
   /**

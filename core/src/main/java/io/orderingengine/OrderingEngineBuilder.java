@@ -31,6 +31,7 @@ public final class OrderingEngineBuilder {
   boolean metadataEvents;
   boolean bestSellers;
   boolean sharesRefunds;
+  boolean hasManualMaintenance;
   final MaintenanceSettings maintenance = new MaintenanceSettings();
   final List<EngineListener> listeners = new ArrayList<>();
 
@@ -209,6 +210,15 @@ public final class OrderingEngineBuilder {
     return this;
   }
 
+  /**
+   * Turns off the automatic start of {@link Maintenance}. Tasks then run only if you call {@link
+   * Maintenance#runOnce} or {@link Maintenance#start}, as in a test or from your own scheduler.
+   */
+  public OrderingEngineBuilder manualMaintenance() {
+    hasManualMaintenance = true;
+    return this;
+  }
+
   /** Adds a listener, for example to collect metrics. */
   public OrderingEngineBuilder listener(EngineListener listener) {
     listeners.add(Require.present("listener", listener));
@@ -216,7 +226,7 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Creates the engine.
+   * Creates the engine, and starts its {@link Maintenance}.
    *
    * @throws IllegalStateException if no store was set
    */

@@ -7,8 +7,6 @@
  *
  * <pre>{@code
  * try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
- *   engine.maintenance().start(); // cancels unpaid orders when they expire
- *
  *   User ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
  *   NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(4_000), 5);
  *   Product mug = engine.catalog().add(mugs).orElseThrow();

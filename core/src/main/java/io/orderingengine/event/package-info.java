@@ -9,7 +9,6 @@
  *         .store(store)
  *         .eventDelivery(Delivery.to(event -> System.out.println(event.type())))
  *         .build();
- * engine.maintenance().start(); // delivers events in the background
  * }</pre>
  */
 @NullMarked

@@ -21,7 +21,6 @@
  *       }
  *     };
  * OrderingEngine engine = OrderingEngine.builder().store(store).refundHandler(refunds).build();
- * engine.maintenance().start(); // sends pending refunds
  *
  * // In the webhook endpoint. Duplicate and out-of-order webhooks are safe.
  * PaymentEvent payment = PaymentEvent.received("pi_1", Money.of(8_000));

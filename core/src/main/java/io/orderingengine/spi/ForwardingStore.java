@@ -49,6 +49,11 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   @Override
+  public boolean isReadOnly() {
+    return store.isReadOnly();
+  }
+
+  @Override
   public StoreQueries queries() {
     return store.queries();
   }

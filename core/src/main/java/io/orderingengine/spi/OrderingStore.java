@@ -87,6 +87,14 @@ public interface OrderingStore extends AutoCloseable {
     return false;
   }
 
+  /**
+   * Returns whether this store can only read at present, as on a replica. The engine then starts no
+   * maintenance by itself. The default implementation returns false.
+   */
+  default boolean isReadOnly() {
+    return false;
+  }
+
   /** Returns the queries for pages, single rows and whole tables. */
   StoreQueries queries();
 

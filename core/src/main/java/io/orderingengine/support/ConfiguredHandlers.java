@@ -13,4 +13,7 @@ public interface ConfiguredHandlers {
 
   /** Returns the value that is set now, or null. */
   <T> @Nullable T current(Class<T> type);
+
+  /** Keeps the engine from starting further tasks by itself, because the caller will start them. */
+  void cancelAutomaticStart();
 }

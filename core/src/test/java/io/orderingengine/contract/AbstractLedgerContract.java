@@ -124,6 +124,7 @@ abstract class AbstractLedgerContract extends StoreContract {
 
   final OrderingEngineBuilder anotherEngine() {
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(fixture.open())
         .clock(clock)
         .events(true)

@@ -142,7 +142,9 @@ public abstract class ArgumentsContract extends StoreContract {
     assertBadArgument(
         () -> Checkout.by(UserId.of(1)).payWithin(Duration.ZERO), "payWithin", "PT0S");
     assertBadArgument(
-        () -> OrderingEngine.builder().commandTimeout(Duration.ZERO), "commandTimeout", "PT0S");
+        () -> OrderingEngine.builder().manualMaintenance().commandTimeout(Duration.ZERO),
+        "commandTimeout",
+        "PT0S");
   }
 
   @Test

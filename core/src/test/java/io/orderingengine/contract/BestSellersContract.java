@@ -83,7 +83,8 @@ public abstract class BestSellersContract extends StoreContract {
     Product mug = product("mug");
     engine.close();
     store = fixture.open();
-    engine = OrderingEngine.builder().store(store).clock(clock).events(true).build();
+    engine =
+        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).events(true).build();
     OrderId older = sell(ada, mug, 5);
     clock.advance(Duration.ofHours(1));
     OrderId old = sell(ada, mug, 5);

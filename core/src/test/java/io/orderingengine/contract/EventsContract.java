@@ -137,7 +137,8 @@ public abstract class EventsContract extends StoreContract {
 
   @Test
   void noEventsAreWrittenWhenEventsAreDisabled() {
-    OrderingEngine silent = OrderingEngine.builder().store(store).clock(clock).build();
+    OrderingEngine silent =
+        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build();
     silent.users().register(NewUser.named("Ada")).orElseThrow();
     assertThat(store.queries().chunk(Table.EVENTS, 0, 9)).isEmpty();
     assertThatThrownBy(silent::events)

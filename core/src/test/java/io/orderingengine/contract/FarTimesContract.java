@@ -75,7 +75,13 @@ public abstract class FarTimesContract extends StoreContract {
   void commandTimeoutAndKeyRetentionCanBeOneCentury() {
     engine.close();
     store = fixture.open();
-    engine = OrderingEngine.builder().store(store).clock(clock).commandTimeout(CENTURY).build();
+    engine =
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(store)
+            .clock(clock)
+            .commandTimeout(CENTURY)
+            .build();
     Checkout cart = cart(user(10), option(10, 1), 1);
     assertThat(engine.orders().checkout(cart, "k").isAccepted()).isTrue();
     assertThat(purgeKeys(CENTURY)).isZero();

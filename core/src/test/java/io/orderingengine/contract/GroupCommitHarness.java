@@ -34,7 +34,9 @@ public final class GroupCommitHarness implements AutoCloseable {
     var intercepting = new GroupInterceptingStore(store);
     return new GroupCommitHarness(
         intercepting,
-        settings.apply(OrderingEngine.builder().store(intercepting).events(true)).build());
+        settings
+            .apply(OrderingEngine.builder().manualMaintenance().store(intercepting).events(true))
+            .build());
   }
 
   public OrderingEngine engine() {

@@ -61,7 +61,7 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   private OrderingEngineBuilder builder(OrderingStore rows) {
-    return OrderingEngine.builder().store(rows).clock(clock).events(true);
+    return OrderingEngine.builder().manualMaintenance().store(rows).clock(clock).events(true);
   }
 
   private void pay(String reference, long amount) {

@@ -338,6 +338,7 @@ public abstract class PaymentCorrectionContract extends StoreContract {
         };
     try (var sending =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(
                 new ForwardingStore(store) {
                   @Override
@@ -358,6 +359,7 @@ public abstract class PaymentCorrectionContract extends StoreContract {
         };
     try (var sending =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(
                 new ForwardingStore(store) {
                   @Override

@@ -18,7 +18,8 @@ abstract class RefundTrackingContract extends AbstractLedgerContract {
   }
 
   private void payWithoutSetting() {
-    var settings = OrderingEngine.builder().clock(clock).events(true).bestSellers(true);
+    var settings =
+        OrderingEngine.builder().manualMaintenance().clock(clock).events(true).bestSellers(true);
     StoredPayments.payWithoutTracking(settings, store, order, "c");
     reopen();
     assertThat(setting()).isNull();

@@ -43,6 +43,7 @@ public abstract class RememberedRowsContract extends StoreContract {
 
   private OrderingEngine cachingEngine(OrderingStore cachedStore, Duration timeout) {
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(cachedStore)
         .grouping(Grouping.of(2, 1_000))
         .clock(clock)

@@ -102,6 +102,7 @@ public abstract class StoreContract {
 
   static OrderingEngine engine(OrderingStore store, ContractClock clock) {
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(store)
         .clock(clock)
         .unpaidOrdersExpireAfter(UNPAID_FOR)

@@ -40,7 +40,7 @@ public final class EventsMain {
             .store(InMemoryStore.create())
             .eventDelivery(Delivery.to(event -> post(url, event)))
             .build()) {
-      engine.maintenance().start();
+      engine.maintenance().start(); // optional: skips the first five seconds
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(50_000));
       User ada = engine.users().register(rich).orElseThrow();
       NewProduct mugs = NewProduct.of("Acme", "Mug").option("red", Money.of(4_000), 5);

@@ -33,15 +33,12 @@ public final class PlainShopMain {
   // tag::setup[]
   static OrderingEngine open(DataSource pool, RefundHandler cards, OrderingEventHandler warehouse) {
     Schema.in(pool).migrate();
-    OrderingEngine engine =
-        OrderingEngine.builder()
-            .store(JdbiStore.of(pool).build())
-            .refundHandler(cards)
-            .eventDelivery(Delivery.to(warehouse))
-            .forgetKeysAfter(Duration.ofDays(30))
-            .build();
-    engine.maintenance().start(); // runs until engine.close()
-    return engine;
+    return OrderingEngine.builder()
+        .store(JdbiStore.of(pool).build())
+        .refundHandler(cards)
+        .eventDelivery(Delivery.to(warehouse))
+        .forgetKeysAfter(Duration.ofDays(30))
+        .build();
   }
 
   // end::setup[]

@@ -32,7 +32,9 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.spi.WaitingUnits;
+import io.orderingengine.support.HeapData;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -45,13 +47,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The queries of the in-memory store. Each query reads one consistent snapshot. */
-final class InMemoryQueries implements StoreQueries {
+final class InMemoryQueries implements StoreQueries, HeapData {
   private final InMemoryTables tables;
   private final ReadIsolation isolation;
+  private final List<Object> retained = new ArrayList<>();
 
   InMemoryQueries(InMemoryTables tables, ReadIsolation isolation) {
     this.tables = tables;
     this.isolation = isolation;
+  }
+
+  @Override
+  public synchronized void retain(Object object) {
+    retained.add(object);
   }
 
   @Override

@@ -43,7 +43,7 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
     var clock = SettableClock.at(START);
     var store = new TestStore();
     OrderingEngineBuilder builder =
-        settings.apply(OrderingEngine.builder().events(true).bestSellers(true));
+        settings.apply(OrderingEngine.builder().manualMaintenance().events(true).bestSellers(true));
     warnOfIgnoredSettings(builder);
     OrderingEngine engine =
         builder.store(new ScheduledFaultsStore(InMemoryStore.create(), store)).clock(clock).build();

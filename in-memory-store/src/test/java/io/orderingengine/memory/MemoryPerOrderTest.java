@@ -27,7 +27,8 @@ class MemoryPerOrderTest {
 
   @Test
   void memoryPerOrderMatchesJavadoc() {
-    OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build();
+    OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build();
     NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000_000_000));
     UserId ada = engine.users().register(rich).orElseThrow().id();
     NewProduct mug = NewProduct.of("Acme", "Mug");

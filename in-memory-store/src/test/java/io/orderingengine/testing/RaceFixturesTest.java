@@ -63,7 +63,8 @@ final class RaceFixturesTest {
   }
 
   private static RaceReport raceForMugs(OrderingStore store) {
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       ShopFixtures shop = ShopFixtures.over(engine);
       ProductOption mug = shop.product("Mug", 1_000, 5);
       return shop.race(20).run(buyer -> buy(shop, buyer, mug));

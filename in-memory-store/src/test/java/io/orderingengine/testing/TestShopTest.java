@@ -118,7 +118,8 @@ final class TestShopTest {
 
   @Test
   void fixturesWorkWithApplicationEngine() {
-    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build()) {
       ShopFixtures shop = ShopFixtures.over(engine);
       ProductOption mug = shop.product("Mug", 4_000, 5);
       RaceReport race =

@@ -91,7 +91,11 @@ class LargeShopUpgradeTest {
     assertThat(plans)
         .anyMatch(plan -> rowsRead(plan) > ORDERS)
         .allSatisfy(plan -> assertThat(rowsRead(plan)).as(plan).isLessThan(15 * ORDERS));
-    try (var engine = OrderingEngine.builder().store(JdbiStore.of(database).build()).build()) {
+    try (var engine =
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(JdbiStore.of(database).build())
+            .build()) {
       assertThat(engine.audit().drifts()).isEmpty();
     }
   }

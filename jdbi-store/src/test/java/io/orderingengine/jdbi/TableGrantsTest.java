@@ -154,6 +154,8 @@ class TableGrantsTest {
       execute(reader.owner, grants);
 
       try (var process = shop.restartedWith(JdbiStore.of(reader.pool).build())) {
+        assertThat(shop.store.isReadOnly()).isFalse();
+        assertThat(process.store.isReadOnly()).isTrue();
         assertThat(process.engine.orders().find(order.id())).contains(order);
         assertThat(process.engine.orders().history(order.id())).isNotEmpty();
         assertThatThrownBy(process::buy).isInstanceOf(DatabaseException.class);

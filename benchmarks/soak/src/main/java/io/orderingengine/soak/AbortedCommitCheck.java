@@ -61,7 +61,8 @@ final class AbortedCommitCheck {
   private void sell(DataSource pool, String keyPrefix) {
     Checkout cart = Checkout.by(shop.customer()).item(shop.mug(), 1);
     var store = JdbiStore.of(counting(DataSource.class, pool)).build();
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       for (int i = 0; aborted.get() < aborts && i < aborts * MAX_ORDERS_PER_ABORT; i++) {
         String key = keyPrefix + i;
         Order order =

@@ -68,7 +68,8 @@ final class IsolationAnomalyCheck {
   }
 
   private static List<Long> options(OrderingStore store) {
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       NewProduct product =
           NewProduct.of("Acme", "Cup").option("red", Money.of(1), 1).option("blue", Money.of(1), 1);
       return engine.catalog().add(product).orElseThrow().options().stream()

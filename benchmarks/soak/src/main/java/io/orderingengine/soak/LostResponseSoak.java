@@ -116,6 +116,7 @@ final class LostResponseSoak {
     try (HikariDataSource pool = SoakFixture.pool(url);
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(
                     JdbiStore.of(pool)
                         .answerTimeout(ROUND_TRIP_TIMEOUT)

@@ -63,6 +63,7 @@ final class MixedLoadSoak {
       SoakFixture.open(pool);
       try (OrderingEngine engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(JdbiStore.of(pool).joining(DoubleClickingCustomer.TRANSACTIONS).build())
               .unpaidOrdersExpireAfter(UNPAID_FOR)
               .forgetKeysAfter(KEYS_KEPT)

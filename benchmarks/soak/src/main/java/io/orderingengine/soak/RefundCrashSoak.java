@@ -62,6 +62,7 @@ final class RefundCrashSoak {
       HikariDataSource pool, FaultyCardProvider provider, RefundSettlementSimulator settlement) {
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(JdbiStore.of(pool).build())
             .clock(settlement.clock())
             .build()) {

@@ -55,7 +55,8 @@ final class SoakFixture {
   }
 
   static SoakFixture open(OrderingStore store) {
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(Long.MAX_VALUE / 4));
       UserId customer = engine.users().register(rich).orElseThrow().id();
       NewProduct mug = NewProduct.named("Mug", Money.of(1), 1_000_000_000);
@@ -137,7 +138,8 @@ final class SoakFixture {
     long doubled =
         orders.size() - orders.stream().filter(new HashSet<>(written.values())::contains).count();
     AuditReport audit;
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       audit = engine.audit();
     }
     return new SoakResult(

@@ -33,7 +33,8 @@ final class StaleReadCheck implements AutoCloseable {
     server.urls().forEach(url -> pools.add(SoakFixture.pool(url)));
     shop = SoakFixture.open(pools.get(0));
     for (HikariDataSource pool : pools) {
-      engines.add(OrderingEngine.builder().store(JdbiStore.of(pool).build()).build());
+      engines.add(
+          OrderingEngine.builder().manualMaintenance().store(JdbiStore.of(pool).build()).build());
     }
   }
 

@@ -121,6 +121,7 @@ final class WorkerProcess {
     try (HikariDataSource pool = SoakFixture.pool(url, WorkerProcess::noteBreak);
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(retryOnStoreFailure(JdbiStore.of(pool)::build))
                 .build()) {
       var input = new Thread(WorkerProcess::awaitEndOfInput);

@@ -21,7 +21,11 @@ class FaultyCardProviderTest {
   private final SoakFixture shop = SoakFixture.open(pool);
   private final RefundSettlementSimulator settlement = new RefundSettlementSimulator();
   private final OrderingEngine engine =
-      OrderingEngine.builder().store(JdbiStore.of(pool).build()).clock(settlement.clock()).build();
+      OrderingEngine.builder()
+          .manualMaintenance()
+          .store(JdbiStore.of(pool).build())
+          .clock(settlement.clock())
+          .build();
 
   /** Returns a provider with {@code orders} new orders, each of which was charged twice. */
   private FaultyCardProvider provider(Kind kind, int orders) {

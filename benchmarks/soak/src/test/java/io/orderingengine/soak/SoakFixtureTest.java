@@ -27,7 +27,8 @@ class SoakFixtureTest {
   }
 
   private long buy(String key) {
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       Checkout cart = Checkout.by(shop.customer()).item(shop.mug(), 1);
       return engine.orders().checkout(cart, key).orElseThrow().id().value();
     }
@@ -54,7 +55,8 @@ class SoakFixtureTest {
   @Test
   void detectsDuplicateOrder() {
     shop.acknowledge("one", buy("one"));
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       engine.orders().checkout(Checkout.by(shop.customer()).item(shop.mug(), 1)).orElseThrow();
     }
     assertFound("0 lost, 1 doubled");

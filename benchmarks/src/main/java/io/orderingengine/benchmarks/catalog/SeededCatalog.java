@@ -49,7 +49,7 @@ record SeededCatalog(Catalog engine, JdbcCatalog jdbc) {
       String analyze = isPostgreSql ? "VACUUM (ANALYZE) " : "ANALYZE TABLE ";
       statement.execute(analyze + "ordering_product, ordering_product_details");
     }
-    Catalog engine = OrderingEngine.builder().store(store).build().catalog();
+    Catalog engine = OrderingEngine.builder().manualMaintenance().store(store).build().catalog();
     return new SeededCatalog(engine, new JdbcCatalog(plain, isPostgreSql));
   }
 

@@ -69,7 +69,8 @@ public class QueryBenchmark {
     if (open == null) {
       StoreKind kind = CheckoutBenchmark.constant(StoreKind.class, store);
       BenchmarkStore shop = BenchmarkStore.open(kind, rows, BenchmarkSettings.read());
-      open = OrderingEngine.builder().store(shop.rows()).bestSellers(true).build();
+      open =
+          OrderingEngine.builder().manualMaintenance().store(shop.rows()).bestSellers(true).build();
       ENGINES.put(store + orders, open);
     }
     engine = open;

@@ -103,7 +103,13 @@ record StoredRowVerifier(BenchmarkStore shop, CartGenerator carts) {
 
   private void audit(Predicate<Drift> isExpected) {
     List<Drift> drifts =
-        OrderingEngine.builder().store(shop.rows()).build().audit().drifts().stream()
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(shop.rows())
+            .build()
+            .audit()
+            .drifts()
+            .stream()
             .filter(isExpected.negate())
             .toList();
     if (!drifts.isEmpty()) {

@@ -56,13 +56,23 @@ public record EngineShopOperations(
       Supplier<OrderingStore> stores,
       @Nullable SimulatedApplicationTransaction transaction) {
     OrderingEngine engine =
-        OrderingEngine.builder().store(own).events(kind != Implementation.SILENT).build();
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(own)
+            .events(kind != Implementation.SILENT)
+            .build();
     if (kind != Implementation.RELAYED) {
       return new EngineShopOperations(engine, List.of(), transaction);
     }
     OrderingStore store = stores.get();
     List<OrderingEngine> relays =
-        Stream.generate(() -> OrderingEngine.builder().store(store).eventDelivery(DELIVERY).build())
+        Stream.generate(
+                () ->
+                    OrderingEngine.builder()
+                        .manualMaintenance()
+                        .store(store)
+                        .eventDelivery(DELIVERY)
+                        .build())
             .limit(RELAYS)
             .toList();
     relays.forEach(relay -> relay.maintenance().start(MaintenanceTask.EVENTS));

@@ -57,6 +57,25 @@ public final class MaintenanceRunner {
     }
   }
 
+  public synchronized boolean isRunning(String threadName) {
+    return loopsByThreadName.containsKey(threadName);
+  }
+
+  /** Runs {@code start} unless the task with this thread name has been stopped. */
+  public synchronized void ifRunning(String threadName, Runnable start) {
+    if (isRunning(threadName)) {
+      start.run();
+    }
+  }
+
+  /** Stops one task, and does not wait for its thread. */
+  public synchronized void cancel(String threadName) {
+    TaskLoop loop = loopsByThreadName.remove(threadName);
+    if (loop != null) {
+      loop.stop();
+    }
+  }
+
   /** Stops all tasks and the event relay. They can be started again. */
   public void stop() {
     Runnable relay;

@@ -120,8 +120,9 @@ public record MaintenanceWork(
    * Starts an event relay, and returns the action that closes it. {@code streaks} creates the
    * failure counter of each loop.
    */
-  public Runnable startRelay(Delivery delivery, Supplier<FailureStreak> streaks) {
-    return events.get().startRelay(watched(delivery, delivery.handler()), streaks)::close;
+  public Runnable startRelay(
+      Delivery settings, OrderingEventHandler handler, Supplier<FailureStreak> streaks) {
+    return events.get().startRelay(watched(settings, handler), streaks)::close;
   }
 
   /**

@@ -25,8 +25,13 @@ final class TaskLoop {
   }
 
   private void repeat() {
+    boolean isDue = task.delay().isZero();
     while (!stopped) {
       try {
+        if (!isDue) {
+          isDue = true;
+          var unused = wakeUps.tryAcquire(task.delay().toNanos(), NANOSECONDS);
+        }
         boolean hasMore = new TaskRun(task.name(), streak, () -> stopped).execute(task.batch());
         // A handler or a store may have left an interrupt, which ends a run early.
         if (!Thread.interrupted() && !hasMore) {

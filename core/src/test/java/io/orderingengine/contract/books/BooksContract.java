@@ -88,8 +88,10 @@ public abstract class BooksContract {
     Clock behind = Clock.offset(clock, ChargesTrade.SKEW.negated());
     try (StoreFixture fixture = newFixture()) {
       OrderingStore store = fixture.open();
-      try (OrderingEngine one = OrderingEngine.builder().store(store).clock(clock).build();
-          OrderingEngine late = OrderingEngine.builder().store(store).clock(behind).build()) {
+      try (OrderingEngine one =
+              OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build();
+          OrderingEngine late =
+              OrderingEngine.builder().manualMaintenance().store(store).clock(behind).build()) {
         var trade = new ChargesTrade(seed, List.of(one, late), clock);
         try {
           trade.run(Math.max(2, STEPS * DEFAULT_DAYS / DEFAULT_STEPS));
@@ -106,7 +108,8 @@ public abstract class BooksContract {
   @Test
   void newDoubleRefundAfterWriteOffIsListed() {
     try (StoreFixture fixture = newFixture();
-        OrderingEngine engine = OrderingEngine.builder().store(fixture.open()).build()) {
+        OrderingEngine engine =
+            OrderingEngine.builder().manualMaintenance().store(fixture.open()).build()) {
       var scenario = EndedWriteOffScenario.create(engine);
       scenario.refundInDashboard(400);
       scenario.assertOutstanding(400);
@@ -116,7 +119,8 @@ public abstract class BooksContract {
   @Test
   void cancellingDoesNotRestoreWriteOffOfVoidedShipment() {
     try (StoreFixture fixture = newFixture();
-        OrderingEngine engine = OrderingEngine.builder().store(fixture.open()).build()) {
+        OrderingEngine engine =
+            OrderingEngine.builder().manualMaintenance().store(fixture.open()).build()) {
       var scenario = EndedWriteOffScenario.create(engine);
       long shipment = engine.orders().shipments(scenario.id()).get(0).id();
       engine.orders().voidShipment(scenario.id(), shipment).orElseThrow();
@@ -132,8 +136,10 @@ public abstract class BooksContract {
     var clock = new ContractClock(TradeBooks.DAY.atTime(9, 0).toInstant(ZoneOffset.UTC));
     try (StoreFixture fixture = newFixture()) {
       OrderingStore store = fixture.open();
-      try (OrderingEngine one = OrderingEngine.builder().store(store).clock(clock).build();
-          OrderingEngine other = OrderingEngine.builder().store(store).clock(clock).build()) {
+      try (OrderingEngine one =
+              OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build();
+          OrderingEngine other =
+              OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build()) {
         var trade = new TradeSession(seed, List.of(one, other), clock);
         try {
           new RandomTrade(trade).run(STEPS);
@@ -190,6 +196,7 @@ public abstract class BooksContract {
       OrderingStore store, RandomShopActivity activity, Duration lag) {
     Clock clock = Clock.offset(activity.clock(), lag.negated());
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(store)
         .clock(clock)
         .sharedRefunds(activity.sharesRefunds())

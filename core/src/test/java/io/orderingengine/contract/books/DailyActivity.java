@@ -55,7 +55,8 @@ public final class DailyActivity {
    * period, and the period to the money that the paid and written-off orders hold.
    */
   public PeriodTotals run(OrderingStore store, int count) {
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build()) {
       UserId user =
           engine
               .users()

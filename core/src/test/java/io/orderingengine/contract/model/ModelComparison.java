@@ -91,7 +91,8 @@ final class ModelComparison {
     try (StoreFixture fixture = stores.get()) {
       OrderingStore store = fixture.open();
       try (OrderingEngine engine =
-          settings(OrderingEngine.builder().store(store), clock, calls).build()) {
+          settings(OrderingEngine.builder().manualMaintenance().store(store), clock, calls)
+              .build()) {
         var driver = new EngineDriver(engine, store, clock, true);
         return difference(
             calls, new SequentialCallRunner(driver), () -> rows(fixture, engine, driver));
@@ -109,7 +110,8 @@ final class ModelComparison {
     try (StoreFixture fixture = stores.get()) {
       OrderingStore store = fixture.open();
       try (OrderingEngine engine =
-          settings(OrderingEngine.builder().store(store), clock, calls).build()) {
+          settings(OrderingEngine.builder().manualMaintenance().store(store), clock, calls)
+              .build()) {
         var driver = new EngineDriver(engine, store, clock, false);
         var days = new TreeSet<LocalDate>(List.of(LocalDate.ofInstant(START, ZoneOffset.UTC)));
         for (Call call : calls) {

@@ -39,7 +39,7 @@ public final class StoreInvariants {
    * no order event or setting is missing.
    */
   public static void assertHolds(OrderingStore store) {
-    OrderingEngine engine = OrderingEngine.builder().store(store).build();
+    OrderingEngine engine = OrderingEngine.builder().manualMaintenance().store(store).build();
     assertThat(engine.audit().drifts()).as("inconsistent rows").isEmpty();
     ClosedMarkInvariant.assertHolds(engine, store);
     assertEvents(store.queries());

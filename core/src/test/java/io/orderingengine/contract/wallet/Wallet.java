@@ -81,6 +81,7 @@ public final class Wallet implements AutoCloseable {
     engine =
         view.apply(
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(store)
                 .clock(clock)
                 .events(true)

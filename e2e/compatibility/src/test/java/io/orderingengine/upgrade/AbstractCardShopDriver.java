@@ -33,7 +33,7 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
     Schema.in(database).migrate();
     Schema.in(database).validate();
     store = JdbiStore.of(database).build();
-    var builder = OrderingEngine.builder().store(store).clock(clock).events(true);
+    var builder = AnyRelease.builder().store(store).clock(clock).events(true);
     builder.commandTimeout(Duration.ofMinutes(1));
     if (repayments) {
       RemovedCalls.call(builder, "repayments", true);

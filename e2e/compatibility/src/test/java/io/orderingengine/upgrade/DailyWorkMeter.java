@@ -45,6 +45,7 @@ final class DailyWorkMeter implements AutoCloseable {
     }
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(JdbiStore.of(pool).reserveConnections(false).build())
             .clock(clock)
             .build();

@@ -49,7 +49,10 @@ class PreOrdersAfterUpgradeTest {
 
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
-    return OrderingEngine.builder().store(JdbiStore.of(database).build()).build();
+    return OrderingEngine.builder()
+        .manualMaintenance()
+        .store(JdbiStore.of(database).build())
+        .build();
   }
 
   /** Sells the only option until it is sold out, and books a delivery of 10 units. */
@@ -57,7 +60,10 @@ class PreOrdersAfterUpgradeTest {
     @Override
     public List<String> apply(DataSource database) {
       try (OrderingEngine engine =
-          OrderingEngine.builder().store(JdbiStore.of(database).build()).build()) {
+          OrderingEngine.builder()
+              .manualMaintenance()
+              .store(JdbiStore.of(database).build())
+              .build()) {
         UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
         ProductOptionId lp =
             engine.catalog().page(PageRequest.oldestFirst(1)).items().get(0).onlyOption().id();

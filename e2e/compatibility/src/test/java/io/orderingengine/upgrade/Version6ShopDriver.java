@@ -41,7 +41,7 @@ public final class Version6ShopDriver extends EngineShopFacade implements AutoCl
   /** Creates or upgrades the tables, and returns a builder for an engine that uses them. */
   static OrderingEngineBuilder engine(DataSource database, Clock clock) {
     Schema.in(database).migrate();
-    return OrderingEngine.builder()
+    return AnyRelease.builder()
         .store(JdbiStore.of(database).build())
         .clock(clock)
         .commandTimeout(Duration.ofMinutes(1));

@@ -127,6 +127,7 @@ class ApplicationExecutorsTest {
     Executor executor = kind.executor(pools, blocked);
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(InMemoryStore.create())
             .grouping(grouping)
             .commandTimeout(COMMAND_TIMEOUT)

@@ -349,7 +349,7 @@ class AuditCorruptionTest {
     OrderingStore copy = InMemoryStore.create();
     copy.reserveIdsUpTo(shop.reserveIds(1));
     copy.commit(rows.build());
-    try (OrderingEngine engine = OrderingEngine.builder().store(copy).build()) {
+    try (OrderingEngine engine = OrderingEngine.builder().manualMaintenance().store(copy).build()) {
       return engine.audit().drifts();
     }
   }
@@ -452,7 +452,7 @@ class AuditCorruptionTest {
   @Test
   void missingProductOfAnUnusedCouponIsReported() {
     long coupon;
-    try (OrderingEngine engine = OrderingEngine.builder().store(shop).build()) {
+    try (OrderingEngine engine = OrderingEngine.builder().manualMaintenance().store(shop).build()) {
       List<ProductId> excluded = List.of(ProductId.of(rows(Table.PRODUCTS).get(0).id()));
       NewCoupon terms = NewCoupon.percent(10, 1).exceptProducts(excluded);
       coupon = engine.coupons().create(terms).orElseThrow().id().value();

@@ -42,7 +42,13 @@ final class AuditFixture {
   private final ProductOptionId mug;
 
   private AuditFixture(OrderingStore store) {
-    engine = OrderingEngine.builder().store(store).clock(clock).sharedRefunds(true).build();
+    engine =
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(store)
+            .clock(clock)
+            .sharedRefunds(true)
+            .build();
 
     orders = engine.orders();
     NewUser user = NewUser.named("Ada").openingBalance(Money.of(100_000));

@@ -27,7 +27,12 @@ class BestSellersCacheTest {
   private final SettableClock clock = SettableClock.at(NOW);
   private final InMemoryStore store = InMemoryStore.create();
   private final OrderingEngine engine =
-      OrderingEngine.builder().store(store).clock(clock).bestSellers(true).build();
+      OrderingEngine.builder()
+          .manualMaintenance()
+          .store(store)
+          .clock(clock)
+          .bestSellers(true)
+          .build();
   private final long mug =
       engine
           .catalog()
@@ -89,7 +94,7 @@ class BestSellersCacheTest {
 
   @Test
   void queryThrowsIfBestSellersAreDisabled() {
-    try (OrderingEngine plain = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine plain = OrderingEngine.builder().manualMaintenance().store(store).build()) {
       assertThatThrownBy(() -> plain.catalog().bestSellers(WINDOW, 5))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("bestSellers(true)");

@@ -18,7 +18,11 @@ class CancelledFutureTest {
   void cancellingTheFutureDoesNotCancelTheCheckout() throws InterruptedException {
     var waiting = new LinkedBlockingQueue<Runnable>();
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).executor(waiting::add).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(InMemoryStore.create())
+            .executor(waiting::add)
+            .build()) {
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(100));
       UserId ada = engine.users().register(rich).orElseThrow().id();
       NewProduct mugs = NewProduct.named("Mug", Money.of(30), 5);

@@ -43,7 +43,7 @@ final class ClockSkewTest {
       ahead.catalog().add(NewProduct.named("Mug", PRICE, 9)).orElseThrow().onlyOption().id();
 
   private OrderingEngine engine(Clock own) {
-    return OrderingEngine.builder().store(store).clock(own).build();
+    return OrderingEngine.builder().manualMaintenance().store(store).clock(own).build();
   }
 
   @Test

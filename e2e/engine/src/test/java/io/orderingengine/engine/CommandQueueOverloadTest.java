@@ -80,6 +80,7 @@ class CommandQueueOverloadTest {
   private OrderingEngine engine(Grouping grouping, Executor executor) {
     OrderingStore store = InMemoryStore.create();
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(store)
         .clock(clock)
         .grouping(grouping)

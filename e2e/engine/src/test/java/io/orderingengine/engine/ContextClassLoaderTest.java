@@ -56,6 +56,7 @@ class ContextClassLoaderTest {
     thread.setContextClassLoader(application);
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(InMemoryStore.create())
             .grouping(grouping)
             .clock(clock)
@@ -74,7 +75,11 @@ class ContextClassLoaderTest {
   @Test
   void eventHandlerRunsWithClassLoaderOfCaller() {
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(InMemoryStore.create())
+            .events(true)
+            .build()) {
       ShopFixtures.over(engine).user("Ada", 100);
       thread.setContextClassLoader(application);
       TestMaintenance.deliverEvents(

@@ -31,7 +31,8 @@ class DanglingReferencesTest {
 
   @Test
   void ordersWithDeletedOptionDoNotBlockExpiryOfOtherOrders() {
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build()) {
       var shop = ShopFixtures.over(engine);
       var ada = shop.user("Ada", 100).id();
       var mug = shop.product("Mug", 10, 5).id();

@@ -48,6 +48,7 @@ final class DeadlinesWithClockSkewTest {
 
   private OrderingEngine engine(Clock own) {
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(store)
         .clock(own)
         .unpaidOrdersExpireAfter(MINUTE)

@@ -55,6 +55,7 @@ class LaterReadsTest {
   private void open(boolean isGrouped) {
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(recorded(OrderingStore.class, () -> rows))
             .grouping(isGrouped ? Grouping.of(1, 1_000) : Grouping.none())
             .listener(
@@ -71,6 +72,7 @@ class LaterReadsTest {
   private void fill(boolean excludesMug) {
     other =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(rows)
             .clock(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC))
             .build();

@@ -239,7 +239,8 @@ final class MaintenanceTest {
             (self, method, arguments) ->
                 method.getName().equals("queries") ? queries : method.invoke(real, arguments));
     SettableClock clock = shop.clock();
-    try (OrderingEngine other = OrderingEngine.builder().store(store).clock(clock).build()) {
+    try (OrderingEngine other =
+        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build()) {
       for (int i = 0; i < 10_001; i++) {
         other.users().register(NewUser.named("Ada"), "key-" + i).orElseThrow();
       }

@@ -43,7 +43,7 @@ class MessageTruncationTest {
   private static final int MAX_MESSAGE = 700;
 
   private final OrderingEngine engine =
-      OrderingEngine.builder().store(InMemoryStore.create()).build();
+      OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build();
   private final NewProduct mugs = NewProduct.named("Mug", Money.of(30), 5);
   private final Product mug = engine.catalog().add(mugs).orElseThrow();
   private final UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();

@@ -48,6 +48,7 @@ class MetadataEventsTest {
   void eachChangeHasOneEvent() {
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(InMemoryStore.create())
             .events(true)
             .metadataEvents(true)
@@ -63,7 +64,11 @@ class MetadataEventsTest {
   @Test
   void changesHaveNoEventByDefault() {
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(InMemoryStore.create())
+            .events(true)
+            .build()) {
       assertThat(changeTwice(engine)).isEmpty();
     }
   }

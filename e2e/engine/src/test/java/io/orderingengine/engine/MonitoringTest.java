@@ -69,7 +69,11 @@ final class MonitoringTest {
   @Test
   void listenerReceivesEachCommandAndResult() {
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).listener(log).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(InMemoryStore.create())
+            .listener(log)
+            .build()) {
       Checkout cart = Checkout.by(user(engine, 100)).item(mug(engine), 2);
       engine.orders().checkout(cart).orElseThrow();
       assertThat(engine.orders().checkout(cart, "key").isAccepted()).isFalse();
@@ -137,6 +141,7 @@ final class MonitoringTest {
         };
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(InMemoryStore.create())
             .listener(broken)
             .listener(log)
@@ -152,6 +157,7 @@ final class MonitoringTest {
     try (var recording = new Recording();
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(InMemoryStore.create())
                 .grouping(Grouping.of(1, 1_000))
                 .build()) {

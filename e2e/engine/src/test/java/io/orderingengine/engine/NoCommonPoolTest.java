@@ -46,6 +46,7 @@ class NoCommonPoolTest {
     public static void main(String[] arguments) throws Exception {
       try (OrderingEngine engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(InMemoryStore.create())
               .grouping(Grouping.of(1, 100))
               .build()) {

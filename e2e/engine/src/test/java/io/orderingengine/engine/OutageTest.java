@@ -126,6 +126,7 @@ class OutageTest {
     Fixture(Grouping grouping) {
       engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(store)
               .clock(clock)
               .grouping(grouping)

@@ -50,6 +50,7 @@ class RandomPaymentsTest {
       OrderingStore store = InMemoryStore.create();
       try (OrderingEngine engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(store)
               .clock(Clock.fixed(NOW, ZoneOffset.UTC))
               .sharedRefunds(isShared)

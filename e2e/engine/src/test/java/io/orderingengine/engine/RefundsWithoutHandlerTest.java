@@ -38,7 +38,7 @@ class RefundsWithoutHandlerTest {
   private final OrderingEngine plain = builder().build();
 
   private OrderingEngineBuilder builder() {
-    return OrderingEngine.builder().store(store).clock(clock);
+    return OrderingEngine.builder().manualMaintenance().store(store).clock(clock);
   }
 
   private OrderId place() {

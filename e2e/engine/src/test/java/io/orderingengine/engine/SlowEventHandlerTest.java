@@ -40,7 +40,7 @@ class SlowEventHandlerTest {
 
   @BeforeEach
   void register() {
-    engine = OrderingEngine.builder().store(store).events(true).build();
+    engine = OrderingEngine.builder().manualMaintenance().store(store).events(true).build();
     for (int i = 0; i < 3; i++) {
       engine.users().register(NewUser.named("Ada")).orElseThrow();
     }

@@ -53,6 +53,7 @@ class StoreRetriesTest {
           }
         };
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(store)
         .grouping(isGrouped ? Grouping.of(2, 1_000) : Grouping.none())
         .commandTimeout(timeout)

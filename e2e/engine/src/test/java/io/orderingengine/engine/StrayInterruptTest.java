@@ -24,6 +24,7 @@ final class StrayInterruptTest {
     Set<Thread> interrupted = ConcurrentHashMap.newKeySet();
     interrupted.add(Thread.currentThread());
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(
             new ForwardingStore(store) {
               @Override

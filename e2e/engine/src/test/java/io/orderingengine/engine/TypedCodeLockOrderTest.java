@@ -65,6 +65,7 @@ class TypedCodeLockOrderTest {
           }
         };
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(store)
         .unpaidOrdersExpireAfter(Duration.ofHours(1))
         .build();

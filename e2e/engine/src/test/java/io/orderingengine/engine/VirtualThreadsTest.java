@@ -61,7 +61,8 @@ class VirtualThreadsTest {
   @Test
   void concurrentCheckoutsDoNotPinCarrierThreads(@TempDir Path folder) throws Exception {
     var store = new GroupCommitStore(InMemoryStore.create(), Grouping.of(1, 1_000));
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       NewUser rich = NewUser.named("Ada").openingBalance(Money.of(1_000));
       UserId ada = engine.users().register(rich).orElseThrow().id();
       NewProduct mug = NewProduct.of("Acme", "Mug").option("red", Money.of(1), CALLERS / 2);
@@ -143,6 +144,7 @@ class VirtualThreadsTest {
     public static void main(String[] arguments) throws Exception {
       try (OrderingEngine engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(InMemoryStore.create())
               .grouping(Grouping.of(2, 1_000))
               .build()) {

@@ -44,7 +44,11 @@ final class BoundedIdListsTest {
 
   private static OrderingEngine engine(OrderingStore store) {
     Instant now = DAY.atStartOfDay(ZoneOffset.UTC).toInstant();
-    return OrderingEngine.builder().store(store).clock(SettableClock.at(now)).build();
+    return OrderingEngine.builder()
+        .manualMaintenance()
+        .store(store)
+        .clock(SettableClock.at(now))
+        .build();
   }
 
   private static List<OrderId> placeOrders(OrderingEngine engine) {

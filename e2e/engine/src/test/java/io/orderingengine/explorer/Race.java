@@ -153,6 +153,7 @@ record Race(Stage stage, PairStart start) {
 
   private OrderingEngine engine(OrderingStore store, long firstId) {
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(new BorrowedStore(store, firstId))
         .clock(Clock.fixed(start.time, ZoneOffset.UTC))
         .events(true)

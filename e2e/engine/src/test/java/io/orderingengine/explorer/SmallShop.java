@@ -104,6 +104,7 @@ final class SmallShop {
     bill = new Bill(cart);
     var builder =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(new EventSpy(store))
             .clock(clock)
             .events(true)

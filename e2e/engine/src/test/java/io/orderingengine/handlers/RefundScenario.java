@@ -76,7 +76,11 @@ final class RefundScenario implements AutoCloseable {
     books = new PaymentRecords(provider);
     handler = new FaultyRefundHandler(this, provider, random);
     var builder =
-        OrderingEngine.builder().store(InMemoryStore.create()).clock(clock).refundHandler(handler);
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(InMemoryStore.create())
+            .clock(clock)
+            .refundHandler(handler);
     engines = List.of(builder.build(), builder.build());
     shop = engines.get(0);
     operator =

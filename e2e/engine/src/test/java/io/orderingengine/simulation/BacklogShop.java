@@ -114,6 +114,7 @@ final class BacklogShop {
 
   private OrderingEngineBuilder builder(OrderingStore rows, Clock time) {
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(rows)
         .clock(time)
         .events(loop == Loop.EVENTS)

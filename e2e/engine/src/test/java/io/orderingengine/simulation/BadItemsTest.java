@@ -76,7 +76,11 @@ class BadItemsTest {
         };
     engine =
         settings
-            .apply(OrderingEngine.builder().store(watched).clock(time.withZone(ZoneOffset.UTC)))
+            .apply(
+                OrderingEngine.builder()
+                    .manualMaintenance()
+                    .store(watched)
+                    .clock(time.withZone(ZoneOffset.UTC)))
             .build();
     Logger log = Logger.getLogger("io.orderingengine");
     log.setUseParentHandlers(false);
@@ -388,6 +392,7 @@ class BadItemsTest {
         () -> {
           try (OrderingEngine slow =
               OrderingEngine.builder()
+                  .manualMaintenance()
                   .store(store)
                   .clock(behind.withZone(ZoneOffset.UTC))
                   .eventDelivery(down)

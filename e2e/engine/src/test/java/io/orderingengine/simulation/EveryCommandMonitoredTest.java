@@ -143,7 +143,7 @@ class EveryCommandMonitoredTest {
 
   private static final class Call extends ForwardingStore implements EngineListener {
     private final ShopFixtures shop =
-        ShopFixtures.over(OrderingEngine.builder().store(store()).build());
+        ShopFixtures.over(OrderingEngine.builder().manualMaintenance().store(store()).build());
     private final User ada = shop.user("Ada", 1_000);
     private final ProductOption mug = shop.product("Mug", 10, 9);
     private final IssuedCoupon coupon = shop.coupon(ada, 1);
@@ -164,6 +164,7 @@ class EveryCommandMonitoredTest {
     Throwable run(Runnable fault) {
       var builder =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(this)
               .grouping(grouping)
               .executor(Runnable::run)

@@ -42,9 +42,11 @@ class IdleRelayTest {
               deliveries.add(now());
               throw new IllegalStateException("the warehouse is down");
             });
-    OrderingEngine other = OrderingEngine.builder().store(store).clock(clock).events(true).build();
+    OrderingEngine other =
+        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).events(true).build();
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(counting(store))
             .clock(clock)
             .eventDelivery(failing.attempts(5))

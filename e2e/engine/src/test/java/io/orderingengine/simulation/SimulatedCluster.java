@@ -123,7 +123,7 @@ final class SimulatedCluster {
     long ahead = clockSkew.isZero() ? 0 : random.nextLong(clockSkew.toMillis());
     OrderingEngine engine =
         settings
-            .apply(OrderingEngine.builder())
+            .apply(OrderingEngine.builder().manualMaintenance())
             .store(new SimulatedStore(store, process, faults, bug, history))
             .clock(Clock.offset(clock, Duration.ofMillis(ahead)))
             .commandTimeout(TIMEOUT)

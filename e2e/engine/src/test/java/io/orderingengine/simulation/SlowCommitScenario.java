@@ -51,6 +51,7 @@ public final class SlowCommitScenario implements Supplier<Duration> {
         };
     OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(store)
             .grouping(Grouping.of(4, 1_000))
             .executor(Runnable::run)

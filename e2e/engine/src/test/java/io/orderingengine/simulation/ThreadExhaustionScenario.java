@@ -35,6 +35,7 @@ public final class ThreadExhaustionScenario implements Supplier<List<String>> {
   private void simulate() {
     OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(InMemoryStore.create())
             .grouping(Grouping.of(1, 1_000))
             .executor(Runnable::run)

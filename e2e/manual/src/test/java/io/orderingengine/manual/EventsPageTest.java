@@ -41,7 +41,6 @@ final class EventsPageTest {
     Delivery delivery = Delivery.to(event -> warehouse.send(event));
     OrderingEngine engine =
         OrderingEngine.builder().store(store).eventDelivery(delivery).metadataEvents(true).build();
-    engine.maintenance().start();
     // end::relay[]
     long ada = ShopFixtures.over(engine).user("Ada", 0).id().value();
     assertEquals(ada, warehouse.events.poll(2, TimeUnit.MINUTES).subjectId());
@@ -56,7 +55,6 @@ final class EventsPageTest {
       // tag::later[]
       Delivery delivery = Delivery.to(event -> warehouse.send(event, engine.orders()));
       MaintenanceSettings.of(engine.maintenance()).eventDelivery(delivery);
-      engine.maintenance().start();
       // end::later[]
       long ada = ShopFixtures.over(engine).user("Ada", 0).id().value();
       assertEquals(ada, warehouse.events.poll(2, TimeUnit.MINUTES).subjectId());

@@ -208,7 +208,11 @@ final class EverydayRecipesTest {
   @Test
   void bonusIsGivenOnceAndOnlyForAProvidersPayment() {
     try (OrderingEngine wallet =
-        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(InMemoryStore.create())
+            .events(true)
+            .build()) {
       UserId bob = wallet.users().register(NewUser.named("Bob")).orElseThrow().id();
       OrderId topUp = wallet.balances().placeTopUp(bob, Money.of(5_000), "k").orElseThrow().id();
       wallet.payments().record(topUp, PaymentEvent.received("pi", Money.of(5_000))).orElseThrow();

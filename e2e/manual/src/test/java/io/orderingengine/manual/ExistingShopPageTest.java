@@ -112,7 +112,7 @@ final class ExistingShopPageTest {
 
     OrderingStore memory = InMemoryStore.create();
     explained.copyTo(memory);
-    assertImportedShopWorks(OrderingEngine.builder().store(memory).build());
+    assertImportedShopWorks(OrderingEngine.builder().manualMaintenance().store(memory).build());
   }
 
   @Test
@@ -132,7 +132,8 @@ final class ExistingShopPageTest {
           sent.add(request.paymentId() + " " + request.amount().amount());
           return "re_" + request.key();
         };
-    try (var engine = OrderingEngine.builder().store(store).refundHandler(cards).build()) {
+    try (var engine =
+        OrderingEngine.builder().manualMaintenance().store(store).refundHandler(cards).build()) {
       OrderId order = engine.orders().cancel(OrderId.of(1)).orElseThrow().id();
       assertThat(engine.payments().history(order))
           .extracting(recorded -> recorded.event().type())

@@ -42,7 +42,7 @@ final class JdbiShop implements AutoCloseable {
     createTables();
     Duration lockTimeout = Duration.ofSeconds(20); // generous, for slow machines
     var store = JdbiStore.of(database).joining(jdbi).lockTimeout(lockTimeout).build();
-    engine = OrderingEngine.builder().store(store).clock(clock).build();
+    engine = OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build();
     fixtures = ShopFixtures.over(engine);
   }
 

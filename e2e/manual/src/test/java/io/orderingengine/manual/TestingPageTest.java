@@ -250,7 +250,8 @@ final class TestingPageTest {
 
   @Test
   void fixturesWorkWithApplicationEngine() {
-    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build()) {
       // tag::over[]
       ShopFixtures shop = ShopFixtures.over(engine);
       // end::over[]

@@ -45,6 +45,7 @@ final class TimedSaleRecipeTest {
       this.lag = lag;
       engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(store)
               .clock(((InstantSource) this::now).withZone(ZoneOffset.UTC))
               .build();

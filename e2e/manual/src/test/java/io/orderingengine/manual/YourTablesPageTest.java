@@ -45,7 +45,7 @@ final class YourTablesPageTest {
   void open() {
     Schema.in(database).migrate();
     store = store();
-    engine = OrderingEngine.builder().store(store).build();
+    engine = OrderingEngine.builder().manualMaintenance().store(store).build();
     jdbi.useHandle(
         handle ->
             handle.execute(

@@ -48,6 +48,9 @@ final class MaintenanceLifecycle implements SmartLifecycle {
     this.refunds = refunds;
     this.closers = closers;
     this.beans = beans;
+    if (engine.maintenance() instanceof ConfiguredHandlers maintenance) {
+      maintenance.cancelAutomaticStart(); // for an engine that the application has built
+    }
   }
 
   @Override

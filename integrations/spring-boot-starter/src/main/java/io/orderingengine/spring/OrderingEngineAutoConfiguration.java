@@ -142,6 +142,9 @@ class OrderingEngineAutoConfiguration {
             .commandTimeout(properties.commandTimeout())
             .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter())
             .openPaymentGracePeriod(properties.openPaymentGracePeriod());
+    if (!properties.jobs()) {
+      builder.manualMaintenance();
+    }
     listeners.orderedStream().forEach(builder::listener);
     CommandTracing.of(tracers).ifPresent(builder::listener);
     return builder;
@@ -157,7 +160,7 @@ class OrderingEngineAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   OrderingEngine orderingEngine(OrderingEngineBuilder builder) {
-    return builder.build();
+    return builder.manualMaintenance().build();
   }
 
   @Bean

@@ -27,7 +27,11 @@ class GrafanaDashboardTest {
   private static String metrics() {
     var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(InMemoryStore.create())
+            .events(true)
+            .build()) {
       new MaintenanceMetrics(new MaintenanceStatus(engine)).bindTo(registry);
       new PendingRefundMetrics(engine, Clock.systemUTC()).bindTo(registry);
       new EventMetrics(new EventBacklog(engine, Clock.systemUTC())).bindTo(registry);

@@ -113,7 +113,8 @@ final class JacksonModulesTest {
 
   @Test
   void ordersRefundsAndPaymentsSurviveRoundTrip() throws Exception {
-    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build()) {
       NewUser ada = NewUser.named("Ada").openingBalance(Money.of(500));
       NewProduct mugs = NewProduct.named("Mug", Money.of(4_000), 5);
       ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().onlyOption().id();
@@ -180,7 +181,8 @@ final class JacksonModulesTest {
 
   @Test
   void jsonFromEarlierVersionsIsReadable() throws Exception {
-    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build()) {
       NewProduct mugs = NewProduct.named("Mug", Money.of(3_000), 1);
       ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().onlyOption().id();
       UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();

@@ -41,7 +41,12 @@ import org.springframework.boot.actuate.health.Status;
 final class OpenWorkMonitoringTest {
   private final SettableClock clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
   private final OrderingEngine engine =
-      OrderingEngine.builder().store(InMemoryStore.create()).clock(clock).events(true).build();
+      OrderingEngine.builder()
+          .manualMaintenance()
+          .store(InMemoryStore.create())
+          .clock(clock)
+          .events(true)
+          .build();
   private final UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
   private final ProductOptionId mug =
       engine
@@ -183,7 +188,8 @@ final class OpenWorkMonitoringTest {
             return super.queries();
           }
         };
-    try (OrderingEngine failing = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine failing =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       var registry = new SimpleMeterRegistry();
       new OrderingMetricsAutoConfiguration()
           .orderingEngineMaintenanceMetrics(failing)

@@ -46,7 +46,8 @@ final class ProblemResponsesTest {
       if (problem.equals("unknown")) {
         throw new OutcomeUnknownException("the server is gone", null);
       }
-      try (var engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
+      try (var engine =
+          OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build()) {
         return engine.orders().cancel(OrderId.of(7)).orElseThrow();
       }
     }

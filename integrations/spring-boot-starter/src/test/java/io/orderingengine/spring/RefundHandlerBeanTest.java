@@ -28,6 +28,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -115,6 +116,25 @@ final class RefundHandlerBeanTest {
   }
 
   @Test
+  void engineThatTheApplicationBuildsStartsNoTaskWhenJobsAreDisabled() {
+    Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+    OrderingEngine own = OrderingEngine.builder().store(InMemoryStore.create()).build();
+    List<Thread> starters =
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(thread -> thread.getName().equals("ordering-engine-maintenance"))
+            .filter(thread -> !earlier.contains(thread))
+            .toList();
+    withHandler
+        .withBean(OrderingEngine.class, () -> own)
+        .withPropertyValues("ordering-engine.jobs=false")
+        .run(
+            context -> {
+              assertThat(starters).hasSize(1);
+              Waits.await("the thread ends").until(() -> !starters.get(0).isAlive());
+            });
+  }
+
+  @Test
   void refundsAreSentWhenApplicationBuildsItsOwnEngine() {
     withPendingRefund().run(context -> assertThat(sent.poll(30, TimeUnit.SECONDS)).isNotNull());
   }
@@ -181,7 +201,8 @@ final class RefundHandlerBeanTest {
 
   /** Returns an application with a handler bean, whose store has a pending refund. */
   private ApplicationContextRunner withPendingRefund() {
-    OrderingEngine own = OrderingEngine.builder().store(InMemoryStore.create()).build();
+    OrderingEngine own =
+        OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build();
     cancelled(own);
     return withHandler.withBean(OrderingEngine.class, () -> own);
   }

@@ -11,7 +11,6 @@
  *         .currency(Currency.getInstance("USD"))
  *         .build(engine);
  * MaintenanceSettings.of(engine.maintenance()).refundHandler(stripe);
- * engine.maintenance().start(); // sends pending refunds
  *
  * // After placing an order:
  * Optional<PaymentIntent> intent = stripe.createPaymentIntent(order.id());

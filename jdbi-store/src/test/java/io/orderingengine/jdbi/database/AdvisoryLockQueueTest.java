@@ -68,6 +68,7 @@ class AdvisoryLockQueueTest {
     transactions = TransactionFramework.PLAIN_JDBC.over(database);
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(transactions.joining().answerTimeout(TIMEOUT.multipliedBy(2)).build())
             .commandTimeout(TIMEOUT)
             .build();
@@ -151,6 +152,7 @@ class AdvisoryLockQueueTest {
       engine.close();
       engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(JdbiStore.of(DatabaseKind.at(url)).build())
               .build(); // the audit needs an open data source
     }

@@ -73,7 +73,7 @@ class H2RollbackTest {
     for (int i = 0; i < 4; i++) {
       product = product.option("colour " + i, Money.of(1), STOCK);
     }
-    OrderingEngine engine = OrderingEngine.builder().store(store).build();
+    OrderingEngine engine = OrderingEngine.builder().manualMaintenance().store(store).build();
     Product added = engine.catalog().add(product).orElseThrow();
     return added.options().stream().map(ProductOption::id).map(id -> id.value()).toList();
   }

@@ -53,6 +53,7 @@ class ReadOnlyServerTest {
         assertThatThrownBy(shop::buy).isInstanceOf(StoreUnavailableException.class);
         assertThat(shop.engine.catalog().findOption(shop.mug)).isPresent();
         try (var replica = shop.restartedWith(JdbiStore.of(database).build())) {
+          assertThat(replica.store.isReadOnly()).isTrue();
           assertThat(replica.engine.catalog().findOption(shop.mug)).isPresent();
         }
       } finally {

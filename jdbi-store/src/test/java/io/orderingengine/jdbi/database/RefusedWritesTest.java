@@ -72,6 +72,7 @@ class RefusedWritesTest {
     try (TestDatabase database = kind.take();
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(
                     database
                         .store(JdbcProxy.statements(database.dataSource(), this::refuseWrites))
@@ -127,6 +128,7 @@ class RefusedWritesTest {
       try (HikariDataSource pool = TestDatabase.pool(database);
           OrderingEngine engine =
               OrderingEngine.builder()
+                  .manualMaintenance()
                   .store(JdbiStore.of(pool).tablePrefix(prefix).build())
                   .clock(clock)
                   .build()) {

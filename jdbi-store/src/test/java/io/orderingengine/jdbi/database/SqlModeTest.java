@@ -74,7 +74,11 @@ class SqlModeTest {
 
   /** Orders one option whose value is empty, and then many options, and cancels both orders. */
   private static void sell(DataSource database) {
-    try (var engine = OrderingEngine.builder().store(JdbiStore.of(database).build()).build()) {
+    try (var engine =
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(JdbiStore.of(database).build())
+            .build()) {
       engine
           .users()
           .register(NewUser.named("Ada").id(USER).openingBalance(Money.of(1_000)))

@@ -85,7 +85,7 @@ final class OutOfMemorySaleMain {
     var config = new HikariConfig();
     config.setDataSource(sockets.dataSource(url));
     JdbiStore store = JdbiStore.of(new HikariDataSource(config)).tablePrefix(prefix).build();
-    return OrderingEngine.builder().store(store).build();
+    return OrderingEngine.builder().manualMaintenance().store(store).build();
   }
 
   private boolean run(boolean fillsHeap, int faults) throws InterruptedException {

@@ -102,7 +102,12 @@ final class VerifiedShop implements AutoCloseable {
             .answerTimeout(answerTimeout)
             .joining(tracking(transaction::get))
             .build();
-    engine = OrderingEngine.builder().store(store).commandTimeout(Duration.ofSeconds(30)).build();
+    engine =
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(store)
+            .commandTimeout(Duration.ofSeconds(30))
+            .build();
     NewUser ada = NewUser.named("Ada").openingBalance(Money.of(PRICE * STOCK));
     rich = engine.users().register(ada).orElseThrow().id();
     poor = engine.users().register(NewUser.named("Ben")).orElseThrow().id();

@@ -33,6 +33,7 @@ final class CouponRaceMain {
     try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(arguments[0]));
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(JdbiStore.of(pool).tablePrefix(arguments[1]).build())
                 .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(1)))
                 .build()) {

@@ -73,7 +73,8 @@ class CouponRacesTest {
           ChildJvm.of(CouponRaceMain.class, kind.url(), prefix)
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
-      try (OrderingEngine first = OrderingEngine.builder().store(store).build()) {
+      try (OrderingEngine first =
+          OrderingEngine.builder().manualMaintenance().store(store).build()) {
         engine = first;
         rows = store.queries();
         runRaces();

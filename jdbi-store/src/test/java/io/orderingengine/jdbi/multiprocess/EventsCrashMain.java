@@ -26,7 +26,11 @@ final class EventsCrashMain {
     OrderingStore store =
         JdbiStore.of(TestDatabase.pool(H2Databases.dataSource(arguments[0]))).build();
     OrderingEngine engine =
-        OrderingEngine.builder().store(blockingBeforeDeletion(store)).events(true).build();
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(blockingBeforeDeletion(store))
+            .events(true)
+            .build();
     TestMaintenance.deliverEvents(engine, Delivery.to(event -> System.out.println(event.id())));
   }
 

@@ -37,6 +37,7 @@ class EventsCrashTest {
 
   private static OrderingEngine engine(DataSource database, Clock clock) {
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(JdbiStore.of(database).build())
         .clock(clock)
         .events(true)

@@ -38,6 +38,7 @@ final class ReplacementRaceMain {
     try (HikariDataSource pool = TestDatabase.pool(DatabaseKind.at(arguments[0]));
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(JdbiStore.of(pool).tablePrefix(arguments[1]).build())
                 .clock(Clock.offset(Clock.systemUTC(), Duration.ofHours(1)))
                 .build()) {

@@ -71,7 +71,8 @@ class ReplacementRacesTest {
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
       try (OrderingStore reader = tables.open();
-          OrderingEngine first = OrderingEngine.builder().store(tables.open()).build()) {
+          OrderingEngine first =
+              OrderingEngine.builder().manualMaintenance().store(tables.open()).build()) {
         engine = first;
         rows = reader.queries();
         assertThat(readLine()).isEqualTo(ReplacementRaceMain.READY);

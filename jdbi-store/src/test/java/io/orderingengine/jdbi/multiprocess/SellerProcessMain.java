@@ -59,6 +59,7 @@ final class SellerProcessMain {
     this.processNumber = processNumber;
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(store)
             .unpaidOrdersExpireAfter(UNPAID_FOR)
             .events(true)

@@ -28,7 +28,8 @@ final class TwoProcessesFixture {
   private TwoProcessesFixture() {}
 
   static void open(OrderingStore store) {
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       for (int i = 0; i < RICH + POOR; i++) {
         Money opening = Money.of(i < RICH ? 1_000_000_000 : 100);
         engine.users().register(NewUser.named("Ada").openingBalance(opening)).orElseThrow();

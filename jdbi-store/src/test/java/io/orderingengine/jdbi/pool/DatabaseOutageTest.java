@@ -62,7 +62,11 @@ class DatabaseOutageTest {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.POSTGRESQL, 10)) {
       var pool = new BlockingPool(shop.pool);
       OrderingEngine engine =
-          OrderingEngine.builder().store(shop.store(pool)).commandTimeout(COMMAND_TIMEOUT).build();
+          OrderingEngine.builder()
+              .manualMaintenance()
+              .store(shop.store(pool))
+              .commandTimeout(COMMAND_TIMEOUT)
+              .build();
       UserId ada = shop.users.get(0);
       ProductOptionId red = shop.skus.get(0);
       engine.orders().checkout(Checkout.by(ada).item(red, 1)).orElseThrow();
@@ -83,7 +87,8 @@ class DatabaseOutageTest {
   void idleEventRelayClosesPromptlyDuringOutage() throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(DatabaseKind.H2, 10)) {
       var pool = new BlockingPool(shop.pool);
-      OrderingEngine engine = OrderingEngine.builder().store(shop.store(pool)).events(true).build();
+      OrderingEngine engine =
+          OrderingEngine.builder().manualMaintenance().store(shop.store(pool)).events(true).build();
       MaintenanceSettings.of(engine.maintenance())
           .eventDelivery(Delivery.to(event -> {}).timeout(Duration.ofMinutes(2)));
       RunningMaintenance relay = engine.maintenance().start(MaintenanceTask.EVENTS);
@@ -123,6 +128,7 @@ class DatabaseOutageTest {
       var pool = new EmptyPool(shop.pool);
       try (OrderingEngine engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(shop.store(pool))
               .commandTimeout(COMMAND_TIMEOUT)
               .build()) {
@@ -155,7 +161,8 @@ class DatabaseOutageTest {
   @OnEachDatabase(soakOnly = DatabaseKind.MYSQL)
   void checkoutsSucceedAfterCommitMarkersAreDeleted(DatabaseKind database) throws SQLException {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 100);
-        OrderingEngine engine = OrderingEngine.builder().store(shop.store()).build()) {
+        OrderingEngine engine =
+            OrderingEngine.builder().manualMaintenance().store(shop.store()).build()) {
       Checkout cart = Checkout.by(shop.users.get(0)).item(shop.skus.get(0), 1);
       engine.orders().checkout(cart).orElseThrow();
       try (Connection connection = shop.pool.getConnection()) {

@@ -66,6 +66,7 @@ final class FloodedShop implements AutoCloseable {
             }));
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(database.store(pool).joining(tracking(transaction::get)).build())
             .commandTimeout(Duration.ofSeconds(90))
             .unpaidOrdersExpireAfter(Duration.ofSeconds(1))

@@ -193,6 +193,7 @@ class PoolExhaustionTest {
     HikariDataSource pool = pool(database, 10);
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(JdbiStore.of(pool).build())
             .commandTimeout(Duration.ofMillis(100))
             .build()) {

@@ -131,7 +131,11 @@ class PoolLifecycleTest {
    */
   private static void assertUnavailable(MugShopFixture shop) {
     try (OrderingEngine shortTimeoutEngine =
-        OrderingEngine.builder().store(shop.store).commandTimeout(SHORT_TIMEOUT).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(shop.store)
+            .commandTimeout(SHORT_TIMEOUT)
+            .build()) {
       Checkout cart = Checkout.by(shop.user).item(shop.mug, 1);
       assertThat(inBackground(() -> shortTimeoutEngine.orders().checkout(cart)))
           .failsWithin(MAX_WAIT)

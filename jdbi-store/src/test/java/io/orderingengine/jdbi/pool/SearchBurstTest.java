@@ -146,7 +146,7 @@ class SearchBurstTest {
   void onePageOfNamedProductsDoesNotWaitForSearches() {
     shop = new MugShopFixture(store().build());
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(shop.store).bestSellers(true).build()) {
+        OrderingEngine.builder().manualMaintenance().store(shop.store).bestSellers(true).build()) {
       ProductQuery named =
           ProductQuery.all().among(List.of(sell(engine, "Cup"), sell(engine, "Jug")));
       startSlow(SHARE, () -> shop.engine.catalog().search(MUGS));
@@ -256,7 +256,11 @@ class SearchBurstTest {
 
   private void assertCancellationTimesOut(OrderId order, Class<? extends StoreException> failure) {
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(shop.store).commandTimeout(Duration.ofMillis(200)).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(shop.store)
+            .commandTimeout(Duration.ofMillis(200))
+            .build()) {
       assertThat(start(() -> engine.orders().cancel(order)))
           .failsWithin(LIMIT)
           .withThrowableOfType(ExecutionException.class)

@@ -103,8 +103,13 @@ class SharedRequestsTest {
     pool.setDataSource(JdbcProxy.statements(recording, this::execute));
     held = pool.getConnection();
     store = database.store(pool).build();
-    engine = OrderingEngine.builder().store(wrapper.apply(store)).commandTimeout(LIMIT).build();
-    otherProcess = OrderingEngine.builder().store(database.open()).build();
+    engine =
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(wrapper.apply(store))
+            .commandTimeout(LIMIT)
+            .build();
+    otherProcess = OrderingEngine.builder().manualMaintenance().store(database.open()).build();
     IntStream.range(0, CUSTOMERS).forEach(this::addCustomer);
   }
 

@@ -29,7 +29,12 @@ final class Storefront implements AutoCloseable {
   final Map<String, Supplier<Object>> reads = new LinkedHashMap<>();
 
   Storefront(OrderingStore store) {
-    engine = OrderingEngine.builder().store(store).commandTimeout(Duration.ofMinutes(1)).build();
+    engine =
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(store)
+            .commandTimeout(Duration.ofMinutes(1))
+            .build();
     UserId user =
         engine.users().register(NewUser.named("Ada").externalId("ada")).orElseThrow().id();
     product = engine.catalog().add(NewProduct.named("Mug", Money.of(10), 1_000_000)).orElseThrow();

@@ -218,6 +218,7 @@ class StuckCallersTest {
               });
       try (OrderingEngine engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(database.store(gated).reserveConnections(false).build())
               .grouping(Grouping.of(1, 100))
               .commandTimeout(Duration.ofSeconds(3))

@@ -81,7 +81,10 @@ class ThreadLeakTest {
   }
 
   private OrderingEngineBuilder engine() {
-    return OrderingEngine.builder().store(JdbiStore.of(pool).build()).events(true);
+    return OrderingEngine.builder()
+        .manualMaintenance()
+        .store(JdbiStore.of(pool).build())
+        .events(true);
   }
 
   private static Checkout cart(OrderingEngine engine) {

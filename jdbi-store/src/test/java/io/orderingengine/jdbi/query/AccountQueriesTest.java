@@ -41,7 +41,8 @@ class AccountQueriesTest {
     TestDatabase.createTables(database);
     try (var recorder = new StatementRecorder(database.getConnection())) {
       JdbiStore store = JdbiStore.of(recorder.dataSource()).build();
-      try (OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
+      try (OrderingEngine engine =
+          OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build()) {
         NewProduct mugs = NewProduct.named("Mug", Money.of(1_000), 99);
         ProductOptionId mug = engine.catalog().add(mugs).orElseThrow().onlyOption().id();
         List<OrderId> page = Stream.generate(() -> writtenOff(engine, mug)).limit(11).toList();

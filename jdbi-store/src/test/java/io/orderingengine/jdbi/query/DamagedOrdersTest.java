@@ -57,6 +57,7 @@ class DamagedOrdersTest {
     database = tables;
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(database.open())
             .clock(clock)
             .refundHandler(provider)
@@ -126,7 +127,8 @@ class DamagedOrdersTest {
     OrderId other = place();
     execute("UPDATE $order_change SET kind = 'OF_A_LATER_VERSION'");
 
-    try (var restarted = OrderingEngine.builder().store(database.open()).clock(clock).build()) {
+    try (var restarted =
+        OrderingEngine.builder().manualMaintenance().store(database.open()).clock(clock).build()) {
       restarted.orders().changeMetadata(other, Map.of("gift", "no")).orElseThrow();
       assertThat(restarted.orders().cancel(other).orElseThrow().state())
           .isEqualTo(OrderState.CANCELLED);

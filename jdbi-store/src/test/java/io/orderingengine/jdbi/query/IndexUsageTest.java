@@ -175,6 +175,7 @@ class IndexUsageTest {
     var clock = SettableClock.at(START);
     OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(store)
             .clock(clock)
             .unpaidOrdersExpireAfter(Duration.ofMinutes(30))

@@ -35,7 +35,11 @@ class OptionOrdersTest {
     var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     try (TestDatabase database = kind.take();
         OrderingEngine engine =
-            OrderingEngine.builder().store(database.open()).clock(clock).build()) {
+            OrderingEngine.builder()
+                .manualMaintenance()
+                .store(database.open())
+                .clock(clock)
+                .build()) {
       List<ProductOption> sizes =
           engine
               .catalog()
@@ -88,7 +92,11 @@ class OptionOrdersTest {
     var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     try (TestDatabase database = kind.take();
         OrderingEngine engine =
-            OrderingEngine.builder().store(database.open()).clock(clock).build()) {
+            OrderingEngine.builder()
+                .manualMaintenance()
+                .store(database.open())
+                .clock(clock)
+                .build()) {
       var shop = ShopFixtures.over(engine);
       ProductOptionId mug = shop.product("Mug", 1, 99).id();
       Checkout cart = Checkout.by(shop.user("Ada", 99).id()).item(mug, 1);

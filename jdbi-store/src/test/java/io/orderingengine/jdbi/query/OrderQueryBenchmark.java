@@ -102,6 +102,7 @@ class OrderQueryBenchmark {
       pool.setDataSource(filled(kind));
       try (var engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(JdbiStore.of(pool).build())
               .clock(Clock.fixed(END, ZoneOffset.UTC))
               .build()) {

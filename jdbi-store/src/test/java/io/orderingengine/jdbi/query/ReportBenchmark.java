@@ -135,7 +135,11 @@ class ReportBenchmark {
       pool.setDataSource(filled(kind));
       Clock clock = Clock.fixed(FIRST.plusYears(1).atStartOfDay(ZONE).toInstant(), ZoneOffset.UTC);
       try (var engine =
-          OrderingEngine.builder().store(JdbiStore.of(pool).build()).clock(clock).build()) {
+          OrderingEngine.builder()
+              .manualMaintenance()
+              .store(JdbiStore.of(pool).build())
+              .clock(clock)
+              .build()) {
         System.out.printf("%s: median and longest time, in ms%n", kind);
         measureLists(engine);
         measureTotals(engine.reports());
@@ -149,7 +153,11 @@ class ReportBenchmark {
     for (String size : System.getProperty("report.entries", "100000,1000000").split(",", -1)) {
       int entries = Integer.parseInt(size);
       try (var pool = TestDatabase.pool(withBalances(kind, entries));
-          var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).build()) {
+          var engine =
+              OrderingEngine.builder()
+                  .manualMaintenance()
+                  .store(JdbiStore.of(pool).build())
+                  .build()) {
         System.out.printf("%s, %s entries: median and longest time, in ms%n", kind, entries);
         timeBalances(engine.reports(), entries / 10);
       }

@@ -34,6 +34,7 @@ class UnknownEventsTest {
     try (var shop = new MugShopFixture(database.open())) {
       engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(shop.store)
               .eventDelivery(Delivery.to(this::handle))
               .build();

@@ -78,6 +78,7 @@ class SentStatementsTest {
   private String statements(DataSource database) {
     try (OrderingEngine engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(JdbiStore.of(database).build())
             .clock(SettableClock.at(Instant.parse("2026-03-01T10:00:00Z")))
             .build()) {

@@ -86,6 +86,7 @@ class StatementCountTest {
     Shop(JdbiStore store) {
       engine =
           OrderingEngine.builder()
+              .manualMaintenance()
               .store(store)
               .clock(clock)
               .unpaidOrdersExpireAfter(Duration.ofMinutes(30))

@@ -99,7 +99,8 @@ class ShopImportOnDatabasesTest {
     var store = JdbiStore.of(database).build();
     ShopImport.from(database).zone(ZoneId.of("Asia/Seoul")).copyTo(store);
 
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       assertThat(engine.audit().drifts()).isEmpty();
       Order paid = engine.orders().find(OrderId.of(61)).orElseThrow();
       assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
@@ -283,7 +284,8 @@ class ShopImportOnDatabasesTest {
     TestDatabase.createTables(database);
     JdbiStore store = JdbiStore.of(database).build();
     ShopImport.from(database).without(Table.COUPONS, Table.ISSUED_COUPONS).copyTo(store);
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       User ada =
           engine.users().findByExternalId("a0000000-0000-0000-0000-000000000005").orElseThrow();
       Order order =

@@ -27,7 +27,8 @@ class LongNamesTest {
   @Tag("everything")
   void checkoutSucceedsWithLongestMultibyteNames(DatabaseKind kind) {
     try (TestDatabase tables = kind.take();
-        OrderingEngine engine = OrderingEngine.builder().store(tables.open()).build()) {
+        OrderingEngine engine =
+            OrderingEngine.builder().manualMaintenance().store(tables.open()).build()) {
       NewUser user = NewUser.named(LONGEST).email(LONGEST).openingBalance(Money.of(10));
       UserId ada = engine.users().register(user, LONGEST).orElseThrow().id();
       NewProduct mugs =

@@ -71,7 +71,8 @@ class PacketSizeTest {
     var clock = SettableClock.at(Instant.parse("2026-03-01T10:00:00Z"));
     try (HikariDataSource pool = TestDatabase.pool(database);
         OrderingStore store = JdbiStore.of(pool).build();
-        OrderingEngine engine = OrderingEngine.builder().store(store).clock(clock).build()) {
+        OrderingEngine engine =
+            OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build()) {
       UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
       for (int i = 0; i < ORDERS; i++) {
         NewProduct product = NewProduct.of("Acme", "Mug " + i);

@@ -108,7 +108,8 @@ class ApplicationForeignKeysTest {
     }
 
     void run() {
-      try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+      try (OrderingEngine engine =
+          OrderingEngine.builder().manualMaintenance().store(store).build()) {
         ConcurrentCallers.run(
             CALLERS + APPLICATION_THREADS,
             i -> {
@@ -274,7 +275,11 @@ class ApplicationForeignKeysTest {
       throws SQLException {
     try (MultiOptionShopFixture shop = opened;
         OrderingEngine engine =
-            OrderingEngine.builder().store(shop.store()).commandTimeout(COMMAND_TIMEOUT).build();
+            OrderingEngine.builder()
+                .manualMaintenance()
+                .store(shop.store())
+                .commandTimeout(COMMAND_TIMEOUT)
+                .build();
         Connection application = shop.pool.getConnection()) {
       createTables(shop);
       ProductOptionId sku = shop.skus.get(0);

@@ -98,7 +98,7 @@ class DailyLimitRecipeTest {
     jdbi = Jdbi.create(tables.dataSource());
     jdbi.setTemplateEngine((sql, context) -> sql.replace(" customer", " " + customer));
     var store = JdbiStore.of(tables.dataSource()).tablePrefix(tables.prefix()).joining(jdbi);
-    engine = OrderingEngine.builder().store(store.build()).build();
+    engine = OrderingEngine.builder().manualMaintenance().store(store.build()).build();
     ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
     execute("CREATE TABLE customer (user_id BIGINT PRIMARY KEY, sum_date DATE, day_sum BIGINT)");
     execute("INSERT INTO customer VALUES (" + ada.value() + ", DATE '2000-01-01', 0)");

@@ -38,7 +38,10 @@ class DeadlockTest {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(kind, STOCK);
         OrderingStore verificationStore = shop.store();
         OrderingEngine engine =
-            OrderingEngine.builder().store(shop.joining(TRANSACTION::get)).build();
+            OrderingEngine.builder()
+                .manualMaintenance()
+                .store(shop.joining(TRANSACTION::get))
+                .build();
         Connection bobsConnection = shop.pool.getConnection()) {
       bobsConnection.setAutoCommit(false);
       TRANSACTION.set(bobsConnection);

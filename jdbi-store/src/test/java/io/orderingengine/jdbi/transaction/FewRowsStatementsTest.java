@@ -34,7 +34,8 @@ class FewRowsStatementsTest {
     try (TestDatabase tables = kind.take();
         Connection application = tables.unpooled().getConnection();
         OrderingEngine joined = joining(tables, application);
-        OrderingEngine other = OrderingEngine.builder().store(tables.open()).build()) {
+        OrderingEngine other =
+            OrderingEngine.builder().manualMaintenance().store(tables.open()).build()) {
       ShopFixtures shop = ShopFixtures.over(other);
       List<ProductOption> options =
           IntStream.range(0, 6).mapToObj(i -> shop.product("Mug " + i, 1 + i, 9)).toList();
@@ -82,6 +83,7 @@ class FewRowsStatementsTest {
             .tablePrefix(tables.prefix())
             .lockTimeout(Duration.ofSeconds(1));
     return OrderingEngine.builder()
+        .manualMaintenance()
         .store(store.joining(tracking(() -> application)).build())
         .build();
   }

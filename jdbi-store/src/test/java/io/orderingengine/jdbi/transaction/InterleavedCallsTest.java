@@ -67,7 +67,8 @@ class InterleavedCallsTest {
             });
     OrderingStore store = JdbiStore.of(stopping).tablePrefix(shop.tables.prefix()).build();
     List<List<T>> all = new ArrayList<>();
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       for (int point = 1; countdown.get() <= 0; point++) {
         Pair<T> pair = pairs.get();
         var answer = new AtomicReference<T>();
@@ -196,7 +197,8 @@ class InterleavedCallsTest {
           }
         };
 
-    try (OrderingEngine engine = OrderingEngine.builder().store(overtaken).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(overtaken).build()) {
       assertThat(engine.orders().cancel(id).rejection()).isPresent();
     }
   }
@@ -228,7 +230,8 @@ class InterleavedCallsTest {
     String prefix = shop.tables.prefix();
     OrderingStore store = JdbiStore.of(recording).tablePrefix(prefix).build();
 
-    try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       engine.orders().withReason("asked by phone").cancel(placed()).orElseThrow();
     }
 

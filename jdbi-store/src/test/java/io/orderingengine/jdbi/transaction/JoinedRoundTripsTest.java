@@ -75,6 +75,7 @@ class JoinedRoundTripsTest {
             DatabaseKind.at(url.replace(":" + port, ":" + proxy.port())).getConnection();
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(
                     JdbiStore.of(database)
                         .tablePrefix(prefix)

@@ -108,7 +108,8 @@ class JoinedStockCountTest {
         ProductOptionId mug = shop.option(99).id();
         Checkout cart = Checkout.by(shop.user(0)).item(mug, 1);
 
-        try (OrderingEngine engine = OrderingEngine.builder().store(store).build()) {
+        try (OrderingEngine engine =
+            OrderingEngine.builder().manualMaintenance().store(store).build()) {
           List<Boolean> accepted =
               ConcurrentCallers.run(
                   40,

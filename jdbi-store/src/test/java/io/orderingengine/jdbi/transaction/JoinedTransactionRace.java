@@ -82,7 +82,7 @@ final class JoinedTransactionRace implements AutoCloseable {
     this.pool = pool;
     this.inTransactions = inTransactions;
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(tables.open()).events(true).build()) {
+        OrderingEngine.builder().manualMaintenance().store(tables.open()).events(true).build()) {
       poor = Stream.generate(() -> user(engine, 1)).limit(CALLS).toList();
       rich = Stream.generate(() -> user(engine, 1_000_000)).limit(4).toList();
       NewProduct mug = NewProduct.of("Acme", "Mug").option("plenty", Money.of(1), 1_000_000);
@@ -115,9 +115,11 @@ final class JoinedTransactionRace implements AutoCloseable {
 
   void run() {
     JdbiStoreBuilder joining = JdbiStore.of(pool).tablePrefix(tables.prefix());
-    try (OrderingEngine own = OrderingEngine.builder().store(tables.open()).events(true).build();
+    try (OrderingEngine own =
+            OrderingEngine.builder().manualMaintenance().store(tables.open()).events(true).build();
         OrderingEngine joined =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(joining.joining(tracking(CURRENT::get)).build())
                 .events(true)
                 .build()) {

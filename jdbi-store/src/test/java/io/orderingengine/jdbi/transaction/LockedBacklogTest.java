@@ -48,6 +48,7 @@ class LockedBacklogTest {
     database = kind.take();
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(database.open())
             .clock(clock)
             .commandTimeout(Duration.ofSeconds(3))

@@ -73,7 +73,11 @@ class LockedRowTest {
   void lockedRowDoesNotDelayUnrelatedCommands(DatabaseKind database) throws Exception {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 1_000_000);
         OrderingEngine engine =
-            OrderingEngine.builder().store(shop.store()).commandTimeout(COMMAND_TIMEOUT).build()) {
+            OrderingEngine.builder()
+                .manualMaintenance()
+                .store(shop.store())
+                .commandTimeout(COMMAND_TIMEOUT)
+                .build()) {
       UserId lockedUser = shop.users.get(0);
       Connection holder = lockBalance(shop, lockedUser);
       var free = new AtomicBoolean();
@@ -130,6 +134,7 @@ class LockedRowTest {
     try (MultiOptionShopFixture shop = new MultiOptionShopFixture(database, 1_000_000);
         OrderingEngine engine =
             OrderingEngine.builder()
+                .manualMaintenance()
                 .store(shop.store())
                 .commandTimeout(Duration.ofSeconds(60))
                 .build()) {

@@ -141,7 +141,8 @@ class LostTransactionTest {
     TransactionFramework.Transactions transactions =
         TransactionFramework.PLAIN_JDBC.over(database.dataSource());
     var store = new WithoutCoupons(transactions.joining().tablePrefix(database.prefix()).build());
-    try (OrderingEngine joined = OrderingEngine.builder().store(store).build()) {
+    try (OrderingEngine joined =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
       transactions.run(
           connection -> {
             abortAndKeepWriting(
@@ -217,7 +218,10 @@ class LostTransactionTest {
   }
 
   private OrderingEngine engine(JdbiStoreBuilder store) {
-    return OrderingEngine.builder().store(store.tablePrefix(database.prefix()).build()).build();
+    return OrderingEngine.builder()
+        .manualMaintenance()
+        .store(store.tablePrefix(database.prefix()).build())
+        .build();
   }
 
   /**

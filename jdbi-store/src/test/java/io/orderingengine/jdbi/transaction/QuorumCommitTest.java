@@ -230,7 +230,7 @@ class QuorumCommitTest {
   @ParameterizedTest
   @ValueSource(strings = {"accept", "record"})
   void repeatedCommandWithoutAKeyWaits(String command) throws Exception {
-    try (var engine = OrderingEngine.builder().store(shop.store).build()) {
+    try (var engine = OrderingEngine.builder().manualMaintenance().store(shop.store).build()) {
       Orders orders = engine.orders();
       Order order = orders.place(Checkout.by(shop.user).item(shop.mug, 1)).orElseThrow();
       Supplier<Outcome<Order>> call =

@@ -30,6 +30,7 @@ class ReadOnlyReplicaTest {
       Schema.in(server.dataSource()).migrate();
       var shop = new MugShopFixture(JdbiStore.of(server.dataSource()).build());
       Order order = shop.buy("cart-17").orElseThrow();
+      assertThat(shop.store.isReadOnly()).isFalse();
       shop.close();
       TestSql.execute(server.dataSource(), "ALTER SYSTEM SET synchronous_standby_names = '*'");
       server.stop();
@@ -37,6 +38,7 @@ class ReadOnlyReplicaTest {
       assertThat(TestSql.query(server.dataSource(), "SHOW in_hot_standby")).containsExactly("on");
 
       try (var replica = shop.restartedWith(JdbiStore.of(server.dataSource()).build())) {
+        assertThat(replica.store.isReadOnly()).isTrue();
         assertThat(replica.engine.orders().forUser(shop.user).findByKey("cart-17")).contains(order);
         assertThat(replica.engine.orders().forUser(shop.user).findByKey("unused")).isEmpty();
 

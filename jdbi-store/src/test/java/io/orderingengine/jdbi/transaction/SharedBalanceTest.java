@@ -63,8 +63,14 @@ class SharedBalanceTest {
   private void checkOvertakenDebits(OrderingStore first, OrderingStore second) {
     for (long skewMillis : new long[] {0, 50, 2_000}) {
       Clock late = Clock.offset(clock, Duration.ofMillis(-skewMillis));
-      try (var ahead = OrderingEngine.builder().store(first).clock(clock).build();
-          var behind = OrderingEngine.builder().store(overtaken(second)).clock(late).build()) {
+      try (var ahead =
+              OrderingEngine.builder().manualMaintenance().store(first).clock(clock).build();
+          var behind =
+              OrderingEngine.builder()
+                  .manualMaintenance()
+                  .store(overtaken(second))
+                  .clock(late)
+                  .build()) {
         checkOvertakenDebit(ahead, behind);
       }
     }

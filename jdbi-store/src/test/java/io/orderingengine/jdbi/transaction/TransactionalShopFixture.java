@@ -57,12 +57,17 @@ final class TransactionalShopFixture implements AutoCloseable {
             .joining(tracking(() -> TransactionFramework.currentSpringConnection(pool)));
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(settings.apply(store).build())
             .commandTimeout(commandTimeout)
             .events(true)
             .build();
     otherProcess =
-        OrderingEngine.builder().store(tables.open()).commandTimeout(COMMAND_TIMEOUT).build();
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(tables.open())
+            .commandTimeout(COMMAND_TIMEOUT)
+            .build();
     jdbc = new JdbcTemplate(pool);
     transactions = new TransactionTemplate(new DataSourceTransactionManager(pool));
   }

@@ -31,7 +31,8 @@ class TunedPoolRoundTripsTest {
       pool.setJdbcUrl(url.replace(":" + port, ":" + proxy.port()) + "&useLocalSessionState=true");
       pool.setMaximumPoolSize(4);
       pool.setAutoCommit(false);
-      try (var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).build()) {
+      try (var engine =
+          OrderingEngine.builder().manualMaintenance().store(JdbiStore.of(pool).build()).build()) {
         // The lowest count leaves out reserving ids, and opening or replacing connections.
         int lowest = Integer.MAX_VALUE;
         for (int i = 0; i < 50; i++) {

@@ -72,7 +72,7 @@ final class ProviderTestFixture implements AutoCloseable {
   }
 
   private OrderingEngine open() {
-    return OrderingEngine.builder().store(store).clock(clock).build();
+    return OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build();
   }
 
   void restart() {

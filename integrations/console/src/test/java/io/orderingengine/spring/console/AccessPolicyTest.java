@@ -86,7 +86,8 @@ final class AccessPolicyTest {
         .withPropertyValues("ordering-engine.console=true")
         .withBean(
             OrderingEngine.class,
-            () -> OrderingEngine.builder().store(InMemoryStore.create()).build())
+            () ->
+                OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build())
         .withBean(
             RoleHierarchy.class,
             () -> RoleHierarchyImpl.withDefaultRolePrefix().role("OWNER").implies("ADMIN").build())

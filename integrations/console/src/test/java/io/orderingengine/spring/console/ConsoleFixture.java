@@ -127,7 +127,8 @@ final class ConsoleFixture {
       MoneyFormat money,
       UnaryOperator<OrderingEngine> wrapper,
       ActionRules rules) {
-    OrderingEngineBuilder builder = OrderingEngine.builder().store(store).clock(clock);
+    OrderingEngineBuilder builder =
+        OrderingEngine.builder().manualMaintenance().store(store).clock(clock);
     engine = builder.events(true).bestSellers(true).listener(recent).build();
     nightly = new NightlyAudit(new AuditRunner(engine, clock), clock, ZoneOffset.UTC, 4);
     var console =

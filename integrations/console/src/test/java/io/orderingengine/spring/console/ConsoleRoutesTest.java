@@ -47,7 +47,13 @@ class ConsoleRoutesTest {
   private final RecentActivity recent = new RecentActivity(nanos::get);
   private final OutageSimulatingStore store = new OutageSimulatingStore();
   private final OrderingEngine engine =
-      OrderingEngine.builder().store(store).events(true).bestSellers(true).listener(recent).build();
+      OrderingEngine.builder()
+          .manualMaintenance()
+          .store(store)
+          .events(true)
+          .bestSellers(true)
+          .listener(recent)
+          .build();
 
   private final MockMvc web =
       MockMvcBuilders.routerFunctions(

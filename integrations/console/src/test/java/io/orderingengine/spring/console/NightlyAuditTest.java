@@ -109,7 +109,8 @@ final class NightlyAuditTest {
             "ordering-engine.console=true", "ordering-engine.console-audit-hour=" + hour)
         .withBean(
             OrderingEngine.class,
-            () -> OrderingEngine.builder().store(InMemoryStore.create()).build());
+            () ->
+                OrderingEngine.builder().manualMaintenance().store(InMemoryStore.create()).build());
   }
 
   @Test

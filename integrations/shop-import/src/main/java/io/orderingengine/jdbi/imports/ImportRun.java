@@ -204,7 +204,7 @@ final class ImportRun {
       return null;
     }
     try (OrderingEngine engine =
-        OrderingEngine.builder().store(new NonClosingStore(store)).build()) {
+        OrderingEngine.builder().manualMaintenance().store(new NonClosingStore(store)).build()) {
       return engine.audit();
     }
   }

@@ -71,7 +71,7 @@ class ImportScenariosTest {
 
   private static void checkCopy(ImportScenario file, OrderingStore store, ImportReport report) {
     assertThat(report.isReady()).as("all was asked before: " + report).isTrue();
-    try (var engine = OrderingEngine.builder().store(store).build()) {
+    try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
       ImportedShopAssertions.assertAddUp(engine);
       ImportedShopAssertions.assertBalancesAreReported(engine, store.queries());
       var shop = new ScenarioEvaluator(engine, store.queries(), report);

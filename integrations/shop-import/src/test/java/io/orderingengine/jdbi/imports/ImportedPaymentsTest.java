@@ -22,7 +22,7 @@ class ImportedPaymentsTest {
   private static OrderingEngine importedShop() throws Exception {
     OrderingStore store = InMemoryStore.create();
     LampShopFixture.with().copyTo(store);
-    return OrderingEngine.builder().store(store).build();
+    return OrderingEngine.builder().manualMaintenance().store(store).build();
   }
 
   @Test

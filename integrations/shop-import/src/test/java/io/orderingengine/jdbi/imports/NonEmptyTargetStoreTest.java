@@ -81,7 +81,7 @@ class NonEmptyTargetStoreTest {
   void secondImportIsRejectedAfterNewUserHasRegistered() throws Exception {
     ShopImport shop = LampShopFixture.with();
     shop.copyTo(store);
-    try (var engine = OrderingEngine.builder().store(store).build()) {
+    try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
       engine.users().register(NewUser.named("Ada")).orElseThrow();
       assertRefused(shop, "table user");
       assertRefused(shop.only(Table.USERS, Table.BALANCES), "table user");
@@ -92,7 +92,7 @@ class NonEmptyTargetStoreTest {
   void secondImportDoesNotUndoAChangedExternalId() throws Exception {
     ShopImport shop = LampShopFixture.with();
     shop.copyTo(store);
-    try (var engine = OrderingEngine.builder().store(store).build()) {
+    try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
       engine.catalog().changeExternalId(ProductId.of(2), "corrected").orElseThrow();
       assertRefused(shop, "product 2");
     }

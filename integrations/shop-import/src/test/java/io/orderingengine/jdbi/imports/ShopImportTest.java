@@ -136,7 +136,8 @@ class ShopImportTest {
     run("UPDATE order_item SET created_at = '" + Timestamp.from(recent) + "' WHERE id = 1");
     OrderingStore store = InMemoryStore.create();
     importAcceptingDefaults().copyTo(store);
-    try (var engine = OrderingEngine.builder().store(store).bestSellers(true).build()) {
+    try (var engine =
+        OrderingEngine.builder().manualMaintenance().store(store).bestSellers(true).build()) {
       assertThat(paid(engine, 1)).as("from the balance").isEqualTo("PAID 2400 null");
       assertThat(paid(engine, 2)).as("at the second try").isEqualTo("PAID 1150 payment 3");
       assertThat(paid(engine, 3)).as("twice").isEqualTo("PAID 1150 payment 4");
@@ -189,7 +190,7 @@ class ShopImportTest {
       assertThat(shop.copyTo(store).audit()).as("commit " + commit).matches(AuditReport::isClean);
       assertThat(store.queries().chunk(Table.ORDERS, 0, 5_000)).hasSize(3_022);
 
-      try (var engine = OrderingEngine.builder().store(store).build()) {
+      try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
         engine.catalog().adjustStock(ProductOptionId.of(1), 5).orElseThrow();
       }
       assertThatThrownBy(() -> shop.copyTo(store)).hasMessageContaining("product_details 1");

@@ -35,7 +35,7 @@ class StockTakenTest {
     OrderingStore store = InMemoryStore.create();
     shop.copyTo(store);
     shop.copyTo(store); // a repeated import must produce the same rows
-    try (var engine = OrderingEngine.builder().store(store).build()) {
+    try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
       StockLevel copied = engine.catalog().stockLevel(LAMP).orElseThrow();
       assertThat(engine.audit().drifts()).isEmpty();
       assertThat(engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow().expiredOrders())
@@ -79,7 +79,7 @@ class StockTakenTest {
   void negativeStockIsAShortageThatADeliveryCoversFirst() throws Exception {
     OrderingStore store = InMemoryStore.create();
     shopWithLamps(-3).copyTo(store);
-    try (var engine = OrderingEngine.builder().store(store).build()) {
+    try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
       assertThat(engine.orders().missingUnits(LAMP).values()).containsExactlyInAnyOrder(1L, 2L);
 
       assertThat(engine.catalog().adjustStock(LAMP, 10).orElseThrow().stock()).isEqualTo(7);

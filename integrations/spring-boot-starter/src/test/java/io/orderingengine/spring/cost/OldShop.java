@@ -48,6 +48,7 @@ final class OldShop {
   private OldShop(OrderingStore store) {
     engine =
         OrderingEngine.builder()
+            .manualMaintenance()
             .store(store)
             .clock(clock)
             .commandTimeout(Duration.ofMinutes(2))

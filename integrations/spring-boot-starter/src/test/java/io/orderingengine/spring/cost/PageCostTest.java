@@ -165,7 +165,13 @@ final class PageCostTest {
       store = JdbiStore.of(pool).build();
       Clock clock = Clock.fixed(OldShop.NOW, ZoneOffset.UTC);
       engine =
-          OrderingEngine.builder().store(store).clock(clock).events(true).bestSellers(true).build();
+          OrderingEngine.builder()
+              .manualMaintenance()
+              .store(store)
+              .clock(clock)
+              .events(true)
+              .bestSellers(true)
+              .build();
       routes =
           new ConsoleRoutes(
                   engine,

@@ -63,7 +63,7 @@ final class Application implements AutoCloseable {
   }
 
   private static OrderingEngine open(JdbiStoreBuilder store) {
-    return OrderingEngine.builder().store(store.build()).build();
+    return OrderingEngine.builder().manualMaintenance().store(store.build()).build();
   }
 
   private OrderingEngine start() {

@@ -40,7 +40,7 @@ final class ConnectionUseTest {
       Schema.in(pool).migrate();
       var manager = new DataSourceTransactionManager(pool);
       var store = JdbiStore.of(pool).joining(SpringTransactions.of(manager)).build();
-      try (var engine = OrderingEngine.builder().store(store).build()) {
+      try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
         engine.users().register(NewUser.named("Ada")).orElseThrow();
         while (held.size() < 8) {
           held.add(pool.getConnection());

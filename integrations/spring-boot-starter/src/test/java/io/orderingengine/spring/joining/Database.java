@@ -61,7 +61,8 @@ final class Database implements AutoCloseable {
     injected = setup.isTransactionAware() ? new TransactionAwareDataSourceProxy(managed) : managed;
     Schema.in(pool).migrate();
     earlierOrders = allOrders();
-    try (var engine = OrderingEngine.builder().store(JdbiStore.of(pool).build()).build()) {
+    try (var engine =
+        OrderingEngine.builder().manualMaintenance().store(JdbiStore.of(pool).build()).build()) {
       var ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
       var mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1), 100_000)).orElseThrow();
       cart = Checkout.by(ada.id()).item(mug.onlyOption().id(), 1);

@@ -96,6 +96,11 @@ public final class H2 implements Database {
   }
 
   @Override
+  public String readOnlyQuery() {
+    return "SELECT READONLY()";
+  }
+
+  @Override
   public String checkConstraintsQuery() {
     return "SELECT T.TABLE_NAME, T.CONSTRAINT_NAME, C.CHECK_CLAUSE"
         + " FROM INFORMATION_SCHEMA.CHECK_CONSTRAINTS AS C"

@@ -155,6 +155,14 @@ public final class MariaDb extends InnoDb {
     }
   }
 
+  /** Compares {@code read_only} as a text, because it is an enumeration since version 12. */
+  @Override
+  public String readOnlyQuery() {
+    return "SELECT CONCAT(@@GLOBAL.read_only) NOT IN ('0', 'OFF') OR @@GLOBAL.innodb_read_only"
+        + " OR @@GLOBAL."
+        + readOnlyVariable;
+  }
+
   @Override
   public String checkConstraintsQuery() {
     return "SELECT TABLE_NAME, CONSTRAINT_NAME, CHECK_CLAUSE"

@@ -243,6 +243,11 @@ public final class MySql extends InnoDb {
   }
 
   @Override
+  public String readOnlyQuery() {
+    return "SELECT @@GLOBAL.read_only OR @@GLOBAL.innodb_read_only OR @@GLOBAL.transaction_read_only";
+  }
+
+  @Override
   public String checkConstraintsQuery() {
     return "SELECT t.TABLE_NAME, c.CONSTRAINT_NAME, c.CHECK_CLAUSE"
         + " FROM INFORMATION_SCHEMA.CHECK_CONSTRAINTS AS c"

@@ -136,6 +136,12 @@ public final class PostgreSql implements Database {
    * constraints of tables that the current role owns.
    */
   @Override
+  public String readOnlyQuery() {
+    return "SELECT pg_is_in_recovery() OR reset_val = 'on' FROM pg_settings"
+        + " WHERE name = 'default_transaction_read_only'";
+  }
+
+  @Override
   public String checkConstraintsQuery() {
     return "SELECT t.relname, c.conname, pg_get_expr(c.conbin, c.conrelid)"
         + " FROM pg_constraint AS c JOIN pg_class AS t ON t.oid = c.conrelid"

@@ -246,7 +246,7 @@ class MultiQuerySwitchTest {
   }
 
   private static OrderingEngine engine(JdbiStoreBuilder store) {
-    return OrderingEngine.builder().store(store.build()).build();
+    return OrderingEngine.builder().manualMaintenance().store(store.build()).build();
   }
 
   private static Checkout cart(OrderingEngine engine) {
