@@ -1,6 +1,7 @@
 package io.orderingengine.jdbi.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.JdbiStore;
@@ -8,7 +9,6 @@ import io.orderingengine.jdbi.JdbiStoreBuilder;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.OrderingStore;
@@ -99,16 +99,15 @@ class JoinedJdbiHandleTest {
    * inside it would be lost.
    */
   @OnEachDatabase(DatabaseKind.H2)
-  void warningIsLoggedIfPoolDisablesAutoCommit(DatabaseKind kind) {
+  void poolWithoutAutoCommitIsRefused(DatabaseKind kind) {
     open(kind);
-    try (var manual = new HikariDataSource();
-        var warnings = new StoreWarningCollector()) {
+    try (var manual = new HikariDataSource()) {
       manual.setDataSource(database.unpooled());
       manual.setAutoCommit(false);
-      JdbiStore.of(database.dataSource()).joining(jdbi).build().close();
-      assertThat(warnings.containing("handle.commit()")).isEmpty();
-      JdbiStore.of(manual).joining(Jdbi.create(manual)).build().close();
-      assertThat(warnings.containing("handle.commit()")).hasSize(1);
+
+      assertThatIllegalStateException()
+          .isThrownBy(JdbiStore.of(manual).joining(Jdbi.create(manual))::build)
+          .withMessageContainingAll("turn autoCommit on", "HostConnection.tracking");
     }
   }
 
