@@ -37,6 +37,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
@@ -57,8 +58,9 @@ final class ConsoleIncidentResponseTest {
 
     @Bean
     @Primary
-    OrderingEventHandler warehouse() {
+    OrderingEventHandler warehouse(@Qualifier("events") OrderingEventHandler others) {
       return (OrderingEvent event) -> {
+        others.handle(event);
         hanging.await();
         if (warehouseFails) {
           throw new IllegalStateException("the warehouse is closed");

@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.event.OrderingEventHandler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * The beans of one handler type. Chooses the single handler that the engine calls, and warns of the
+ * The beans of one handler type. Chooses the single handler that the engine calls, and reports the
  * beans that this handler cannot call.
  *
  * @param work what such a handler receives, such as "events"
@@ -31,18 +32,18 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
     }
     List<String> names = namesOf(current);
     if (names.isEmpty()) {
-      warnOfUncalled(
-          List.of(), "unless the handler that the application has set on the engine calls it");
+      uncalled(List.of(), "unless the handler that the application has set on the engine calls it")
+          .forEach(HandlerBeans::warn);
     } else {
-      warnOfUncalled(names);
+      checkOthers(names);
     }
     return current;
   }
 
-  /** Returns {@code primary}, and warns of the other beans that are not injected into it. */
+  /** Returns {@code primary}, and reports the other beans that are not injected into it. */
   T usePrimary(T primary) {
     List<String> names = namesOf(primary);
-    warnOfUncalled(names.isEmpty() ? names().stream().filter(this::isPrimary).toList() : names);
+    checkOthers(names.isEmpty() ? names().stream().filter(this::isPrimary).toList() : names);
     return primary;
   }
 
@@ -57,23 +58,36 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
     }
   }
 
-  private void warnOfUncalled(List<String> called) {
-    if (!called.isEmpty()) {
-      warnOfUncalled(called, "because the engine calls only '" + called.get(0) + "'");
+  /**
+   * A delivered event is deleted, so a bean that misses it can never catch up. Refunds and open
+   * payments that reach the wrong handler remain as open work.
+   */
+  private void checkOthers(List<String> called) {
+    if (called.isEmpty()) {
+      return;
     }
+    List<String> problems =
+        uncalled(called, "because the engine calls only '" + called.get(0) + "'");
+    if (type == OrderingEventHandler.class && !problems.isEmpty()) {
+      throw new IllegalStateException(String.join("; ", problems));
+    }
+    problems.forEach(HandlerBeans::warn);
   }
 
-  private void warnOfUncalled(List<String> called, String reason) {
+  private List<String> uncalled(List<String> called, String reason) {
     List<String> others = names().stream().filter(name -> !called.contains(name)).toList();
     Set<String> injected = others.isEmpty() ? Set.of() : InjectedBeans.into(called, beans);
-    for (String name : others) {
-      if (!injected.contains(name)) {
-        LOGGER.log(
-            Level.WARNING,
-            "the %1$s bean '%2$s' gets no %3$s, %4$s: inject '%2$s' there and call it, or remove the bean"
-                .formatted(type.getSimpleName(), name, work, reason));
-      }
-    }
+    return others.stream()
+        .filter(name -> !injected.contains(name))
+        .map(
+            name ->
+                "the %1$s bean '%2$s' gets no %3$s, %4$s: inject '%2$s' there and call it, or remove the bean"
+                    .formatted(type.getSimpleName(), name, work, reason))
+        .toList();
+  }
+
+  private static void warn(String problem) {
+    LOGGER.log(Level.WARNING, problem);
   }
 
   private List<String> names() {

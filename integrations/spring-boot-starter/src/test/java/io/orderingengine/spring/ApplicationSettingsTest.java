@@ -220,7 +220,11 @@ final class ApplicationSettingsTest {
         application
             .withBean("mails", OrderingEventHandler.class, () -> mails)
             .withBean(
-                "all", OrderingEventHandler.class, () -> failing("all"), it -> it.setPrimary(true)),
+                "all",
+                OrderingEventHandler.class,
+                () -> failing("all"),
+                it -> it.setPrimary(true),
+                it -> it.setDependsOn("mails")),
         builder -> builder,
         settings -> settings.eventDelivery(Delivery.to(mails).attempts(1)),
         ApplicationSettingsTest::failOneDelivery);

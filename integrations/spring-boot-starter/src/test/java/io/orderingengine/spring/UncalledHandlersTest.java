@@ -10,9 +10,7 @@ import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentCloser;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.OrderingStore;
-import io.orderingengine.user.NewUser;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +25,7 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 
-/** Tests the startup warning about handler beans that the primary handler cannot call. */
+/** Tests the startup check for handler beans that the primary handler cannot call. */
 final class UncalledHandlersTest {
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
@@ -37,12 +35,8 @@ final class UncalledHandlersTest {
   private final ApplicationContextRunner withMails = application.withBean("mails", Mails.class);
 
   static class Mails implements OrderingEventHandler {
-    final AtomicInteger sent = new AtomicInteger();
-
     @Override
-    public void handle(OrderingEvent event) {
-      sent.incrementAndGet();
-    }
+    public void handle(OrderingEvent event) {}
   }
 
   private static List<String> warnings(ApplicationContextRunner runner) {
@@ -73,42 +67,32 @@ final class UncalledHandlersTest {
 
   @ParameterizedTest
   @ValueSource(classes = {Unrelated.class, UnrelatedPrototype.class})
-  void warningNamesBeanThatOnlyAnotherBeanUses(Class<?> primary) {
-    assertThat(warnings(withMails.withBean(Newsletter.class).withUserConfiguration(primary)))
-        .containsExactly(
-            "the OrderingEventHandler bean 'mails' gets no events, because the engine calls only"
-                + " 'warehouse': inject 'mails' there and call it, or remove the bean");
+  void beanThatOnlyAnotherBeanUsesStopsTheStartup(Class<?> primary) {
+    assertRefused(withMails.withBean(Newsletter.class).withUserConfiguration(primary));
   }
 
-  @Test
-  void secondBeanGetsNoEvents() {
-    withMails
-        .withUserConfiguration(Unrelated.class)
-        .run(
-            context -> {
-              OrderingEngine engine = context.getBean(OrderingEngine.class);
-              engine.users().register(NewUser.named("Ada")).orElseThrow();
-              assertThat(engine.maintenance().runOnce().deliveredEvents()).isOne();
-              assertThat(context.getBean(Mails.class).sent).hasValue(0);
-            });
+  private static void assertRefused(ApplicationContextRunner runner) {
+    runner.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .hasRootCauseMessage(
+                    "the OrderingEventHandler bean 'mails' gets no events, because the engine calls"
+                        + " only 'warehouse': inject 'mails' there and call it, or remove the bean"));
   }
 
   @Test
   void lazyBeanIsNamedWithoutBeingCreated() {
-    assertThat(
-            warnings(
-                application
-                    .withUserConfiguration(Unrelated.class)
-                    .withBean(
-                        "mails",
-                        Mails.class,
-                        () -> {
-                          throw new AssertionError("created");
-                        },
-                        bean -> bean.setLazyInit(true))))
-        .singleElement()
-        .asString()
-        .contains("'mails' gets no events");
+    assertRefused(
+        application
+            .withUserConfiguration(Unrelated.class)
+            .withBean(
+                "mails",
+                Mails.class,
+                () -> {
+                  throw new AssertionError("created");
+                },
+                bean -> bean.setLazyInit(true)));
   }
 
   @SuppressWarnings("UnnecessaryMethodReference") // the primary bean must be another object
