@@ -4,7 +4,8 @@ import io.orderingengine.value.Rejection;
 
 /**
  * The order cannot be cancelled. Either the order is already cancelled, or a command for unpaid
- * orders, such as {@link Orders#returnUnpaid}, was called for a paid order.
+ * orders, such as {@link Orders#returnUnpaid}, was called for a paid order. Only the shop can
+ * cancel an order whose units were all refunded.
  *
  * @param orderId the order
  * @param status the order's status

@@ -76,7 +76,10 @@ public interface UserOrders {
 
   // Cancelling and changing an order
 
-  /** Cancels an order; see {@link Orders#cancel(OrderId)}. */
+  /**
+   * Cancels an order; see {@link Orders#cancel(OrderId)}. An order whose units were all refunded is
+   * rejected with {@link NotCancellable}, because only the shop may refund what it chose to keep.
+   */
   Outcome<Order> cancel(OrderId orderId);
 
   /**
@@ -88,7 +91,11 @@ public interface UserOrders {
    */
   Outcome<Order> cancel(OrderId orderId, String key);
 
-  /** Changes an order's metadata; see {@link Orders#changeMetadata}. */
+  /**
+   * Changes an order's metadata; see {@link Orders#changeMetadata}. Once everything has shipped,
+   * the user can only add keys: changing or removing a value is rejected with {@link
+   * AlreadyShipped}.
+   */
   Outcome<Order> changeMetadata(OrderId orderId, Map<String, ? extends @Nullable String> changes);
 
   /** Applies or replaces the coupon of an unpaid order; see {@link Orders#applyCoupon}. */

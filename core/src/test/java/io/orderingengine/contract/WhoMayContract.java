@@ -5,21 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
+import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderQuery;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that calls on behalf of a user treat other users' data as nonexistent, so that no result
- * reveals whether an order id, coupon or idempotency key is in use.
+ * reveals whether an order id, coupon or idempotency key is in use. Also tests the changes that
+ * only the shop may make.
  */
 public abstract class WhoMayContract extends StoreContract {
   private static final String KEY = "cart-1";
@@ -42,6 +52,44 @@ public abstract class WhoMayContract extends StoreContract {
     }
     assertThat(eve.findByKey(KEY)).isEmpty();
     assertThat(eve.page(OrderQuery.all(), PageRequest.oldestFirst(5)).items()).isEmpty();
+  }
+
+  @Test
+  void onlyTheShopCancelsAnOrderWithoutUnits() {
+    UserId ada = user(100);
+    ProductOptionId red = option(10, 5);
+    OrderId id = engine.orders().checkout(cart(ada, red, 1).addFee(Money.of(4))).orElseThrow().id();
+    engine.orders().refundItems(id, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+    UserOrders own = engine.orders().forUser(ada);
+
+    assertRejected(() -> own.cancel(id), new NotCancellable(id, OrderStatus.PAID));
+    assertRejected(() -> own.cancel(id, KEY), new NotCancellable(id, OrderStatus.PAID));
+    assertThat(balance(ada)).as("without the fee").isEqualTo(96);
+
+    engine.orders().cancel(id).orElseThrow();
+    assertThat(balance(ada)).isEqualTo(100);
+  }
+
+  @Test
+  void onlyTheShopReplacesMetadataOnceEverythingHasShipped() {
+    UserId ada = user(100);
+    ProductOptionId red = option(10, 5);
+    OrderId id = engine.orders().checkout(cart(ada, red, 2)).orElseThrow().id();
+    UserOrders own = engine.orders().forUser(ada);
+    own.changeMetadata(id, Map.of("address", "Leeds")).orElseThrow();
+    engine.orders().ship(id, NewShipment.of(red, 1), KEY).orElseThrow();
+    own.changeMetadata(id, Map.of("address", "York")).orElseThrow();
+    engine.orders().ship(id).orElseThrow();
+
+    for (String value : Arrays.asList("Hull", null)) {
+      assertRejected(
+          () -> own.changeMetadata(id, Collections.singletonMap("address", value)),
+          new AlreadyShipped(id, START));
+    }
+    own.changeMetadata(id, Map.of("address", "York", "rating", "5")).orElseThrow();
+    engine.orders().changeMetadata(id, Map.of("address", "Hull")).orElseThrow();
+
+    assertThat(own.metadata(id)).isEqualTo(Map.of("address", "Hull", "rating", "5"));
   }
 
   @Test

@@ -52,7 +52,7 @@ public record OrderGateway(
   /** Returns an instance that acts on behalf of a user. */
   public OrderGateway forUser(UserId userId) {
     var own = new OrderFinder(reader(), userId);
-    return new OrderGateway(gateway, own, metadataEvents, options);
+    return new OrderGateway(gateway, own, metadataEvents, options.byCustomer());
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {

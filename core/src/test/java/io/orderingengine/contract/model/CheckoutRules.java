@@ -62,6 +62,13 @@ record CheckoutRules(
     if (order.user.isErased() && c.changes().values().stream().anyMatch(Objects::nonNull)) {
       return ResultFormat.rejection("USER_ERASED", order.user.id);
     }
+    if (c.user() != null
+        && order.shippedAt != null
+        && order.metadata.keySet().stream()
+            .filter(c.changes()::containsKey)
+            .anyMatch(key -> !order.metadata.get(key).equals(c.changes().get(key)))) {
+      return ResultFormat.rejection("ALREADY_SHIPPED", order.id, order.firstShippedAt);
+    }
     Map<String, String> next = new TreeMap<>(order.metadata);
     next.keySet().removeIf(key -> c.changes().containsKey(key) && c.changes().get(key) == null);
     for (Map.Entry<String, String> change : c.changes().entrySet()) {

@@ -112,6 +112,12 @@ final class OrderRules {
     return cancelAndRefund(order);
   }
 
+  String cancelAsCustomer(Order order) {
+    return order.isReturned() && !order.is("CANCELLED") && !model.isShipped(order)
+        ? ResultFormat.rejection("NOT_CANCELLABLE", order.id, order.status)
+        : cancel(order);
+  }
+
   String returnUnpaid(Order order) {
     if (order.is("CANCELLED")) {
       return cancel(order);

@@ -153,7 +153,12 @@ class ReferenceModel {
     } else if (call instanceof Call.RefundMoney c) {
       return refundRules.refund(c);
     } else if (call instanceof Call.Cancel c) {
-      return onOrder("cancel", c.user(), c.order(), c.key(), orderRules::cancel);
+      return onOrder(
+          "cancel",
+          c.user(),
+          c.order(),
+          c.key(),
+          c.user() == null ? orderRules::cancel : orderRules::cancelAsCustomer);
     } else if (call instanceof Call.Waive c) {
       return refundRules.waive(c);
     } else if (call instanceof Call.ReturnAllUnpaid c) {

@@ -60,7 +60,10 @@ public final class MetadataOperation {
     }
     Metadata before = rows.decode();
     Metadata after = before.with(changes);
-    Rejection rejection = update.order().changeMetadata(before, after);
+    Rejection rejection =
+        update.isByCustomer()
+            ? update.order().changeMetadataAsCustomer(before, after)
+            : update.order().changeMetadata(before, after);
     if (update.order().change() == ChangeType.METADATA_CHANGED) {
       update.context().guard(Table.USERS, user); // see UserErasure
       update.writer().writeMetadata(rows, after, hasEvent);

@@ -11,24 +11,31 @@ import org.jspecify.annotations.Nullable;
  * @param restocks whether a cancellation puts the units back into stock
  * @param isDryRun whether the command only decides, and stores nothing
  * @param asCredit whether a refund or a cancellation credits provider money to the balance
+ * @param isByCustomer whether the order's own user gives the command, and not the shop
  */
 public record OrderChangeOptions(
     @Nullable Long version,
     @Nullable String reason,
     boolean restocks,
     boolean isDryRun,
-    boolean asCredit) {
+    boolean asCredit,
+    boolean isByCustomer) {
   public static final OrderChangeOptions NONE =
-      new OrderChangeOptions(null, null, true, false, false);
+      new OrderChangeOptions(null, null, true, false, false, false);
 
   public OrderChangeOptions ifVersion(long required) {
     return new OrderChangeOptions(
-        Require.positive("version", required), reason, restocks, isDryRun, asCredit);
+        Require.positive("version", required), reason, restocks, isDryRun, asCredit, isByCustomer);
   }
 
   public OrderChangeOptions withReason(String text) {
     return new OrderChangeOptions(
-        version, Require.text("reason", text, Require.TEXT), restocks, isDryRun, asCredit);
+        version,
+        Require.text("reason", text, Require.TEXT),
+        restocks,
+        isDryRun,
+        asCredit,
+        isByCustomer);
   }
 
   /**
@@ -45,14 +52,18 @@ public record OrderChangeOptions(
   }
 
   public OrderChangeOptions withoutRestocking() {
-    return new OrderChangeOptions(version, reason, false, isDryRun, asCredit);
+    return new OrderChangeOptions(version, reason, false, isDryRun, asCredit, isByCustomer);
   }
 
   public OrderChangeOptions dryRun() {
-    return new OrderChangeOptions(version, reason, restocks, true, asCredit);
+    return new OrderChangeOptions(version, reason, restocks, true, asCredit, isByCustomer);
   }
 
   public OrderChangeOptions asStoreCredit() {
-    return new OrderChangeOptions(version, reason, restocks, isDryRun, true);
+    return new OrderChangeOptions(version, reason, restocks, isDryRun, true, isByCustomer);
+  }
+
+  public OrderChangeOptions byCustomer() {
+    return new OrderChangeOptions(version, reason, restocks, isDryRun, asCredit, true);
   }
 }

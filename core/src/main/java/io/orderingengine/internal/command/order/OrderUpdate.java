@@ -77,6 +77,10 @@ public final class OrderUpdate {
     return prefetched.corrections().reopenedAt().orElse(prefetched.rows().order().createdAt());
   }
 
+  boolean isByCustomer() {
+    return options.isByCustomer();
+  }
+
   Disposal disposal() {
     return options.restocks() ? Disposal.RESTOCK : Disposal.DISCARD;
   }

@@ -287,4 +287,20 @@ class CancellingTest {
       order.rejects(o -> o.replace(false), rejection).rejects(o -> o.replace(true), rejection);
     }
   }
+
+  @Test
+  void customerCancelsOnlyAnOrderWithUnits() {
+    Verb byCustomer = order -> order.cancelAsCustomer(RESTOCK);
+    assertThat(placed(mugs(2)).paidByCard().takesBack(toStock(MUG, 1)).accepts(byCustomer).state())
+        .isEqualTo(OrderState.CANCELLED);
+    placed(mugs(2))
+        .paidByCard()
+        .takesBack(toStock(MUG, 2))
+        .rejects(byCustomer, new NotCancellable(ID, OrderStatus.PAID));
+    placed(mugs(2))
+        .paidByCard()
+        .shipped()
+        .takesBack(toStock(MUG, 2))
+        .rejects(byCustomer, new AlreadyShipped(ID, NOW));
+  }
 }

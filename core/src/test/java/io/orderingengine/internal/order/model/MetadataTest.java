@@ -1,9 +1,11 @@
 package io.orderingengine.internal.order.model;
 
 import static io.orderingengine.internal.order.model.TestOrder.ID;
+import static io.orderingengine.internal.order.model.TestOrder.NOW;
 import static io.orderingengine.internal.order.model.TestOrder.placed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.TooManyMetadataKeys;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,5 +54,18 @@ class MetadataTest {
     placed()
         .rejects(
             order -> order.changeMetadata(withKeys(49), next), new TooManyMetadataKeys(ID, "b"));
+  }
+
+  @Test
+  void customerOnlyAddsKeysToAShippedOrder() {
+    Metadata moved = ADDRESS.with(Map.of("city", "York"));
+    Metadata rated = ADDRESS.with(Map.of("rating", "5"));
+    placed().paidByCard().accepts(order -> order.changeMetadataAsCustomer(ADDRESS, moved));
+    placed()
+        .paidByCard()
+        .shipped()
+        .rejects(
+            order -> order.changeMetadataAsCustomer(ADDRESS, moved), new AlreadyShipped(ID, NOW))
+        .accepts(order -> order.changeMetadataAsCustomer(ADDRESS, rated));
   }
 }
