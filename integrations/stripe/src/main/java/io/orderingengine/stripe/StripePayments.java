@@ -22,6 +22,7 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.payment.UnknownPaymentException;
+import io.orderingengine.support.ConfiguredHandlers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -347,7 +348,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
 
     /**
      * Creates the Stripe integration for the given engine, and sets it as the engine's {@link
-     * PaymentCloser}. Call this method before you start maintenance. Makes no request to Stripe.
+     * PaymentCloser}. A closer on the engine's builder keeps the other providers' payments. Call
+     * this method before you start maintenance. Makes no request to Stripe.
      *
      * @throws IllegalStateException if a setting is missing or malformed
      */
@@ -367,9 +369,16 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
       var stripe = new StripePayments(engine, this, currency);
       Maintenance maintenance = engine.maintenance();
       if (maintenance != null) { // a mocked engine returns null
-        MaintenanceSettings.of(maintenance).paymentCloser(stripe);
+        MaintenanceSettings settings = MaintenanceSettings.of(maintenance);
+        PaymentCloser others = ((ConfiguredHandlers) maintenance).fromBuilder(PaymentCloser.class);
+        settings.paymentCloser(others == null ? stripe : beside(stripe, others));
       }
       return stripe;
+    }
+
+    private static PaymentCloser beside(StripePayments stripe, PaymentCloser others) {
+      return request ->
+          (PaymentSnapshot.isStripeId(request.paymentId()) ? stripe : others).close(request);
     }
 
     private static void require(boolean isValid, String setting) {
