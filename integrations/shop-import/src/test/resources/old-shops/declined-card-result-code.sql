@@ -1,5 +1,7 @@
 -- payment has no status, but the provider's result_code: 0000 is a success, and 5105 a refused card. That was Tom's, and his order is still PENDING.
 -- Nobody may pack it; Lea's orders wait for their shipment.
+-- told: stock AT_ORDER
+-- told: accept NO_DEADLINE
 ALTER TABLE payment DROP COLUMN status;
 ALTER TABLE payment ADD result_code VARCHAR(4);
 UPDATE payment SET result_code = '0000';

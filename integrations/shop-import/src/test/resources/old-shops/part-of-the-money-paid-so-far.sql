@@ -1,6 +1,8 @@
 -- Noah has paid 1000 of 3600: his purchase is PARTIALLY_PAID, and paid_so_far has the sum, as has his one charge.
 -- It may not be shipped before the rest is there.
 -- base: base-purchases.sql
+-- told: stock AT_ORDER
+-- told: accept NO_DEADLINE
 ALTER TABLE purchase ADD paid_so_far BIGINT;
 UPDATE purchase SET paid_so_far = total;
 UPDATE purchase SET state = 'PARTIALLY_PAID', paid_so_far = 1000 WHERE purchase_id = 2;

@@ -1,5 +1,7 @@
 -- Tom has to pay 34000. He sent 15000, which went back, and then 5000. For order 3, 2000 came and went back. For order 4, all 4000 went back, and 1000 came again.
 -- Only the 5000 and the 1000 are still there.
+-- told: stock AT_ORDER
+-- told: accept NO_DEADLINE
 UPDATE orders SET status = 'PENDING' WHERE id > 1;
 UPDATE payment SET status = 'REFUNDED', amount = 15000 WHERE id = 2;
 UPDATE payment SET status = 'REFUNDED', amount = 2000 WHERE id = 3;

@@ -1,6 +1,7 @@
 -- 8 lamps and 20 bulbs are on the shelf. One of each is allocated to Tom's unpaid order, the only one that is not shipped: this shop takes stock when it ships.
 -- When his order expires, there are 8 lamps to sell, not 9, and 20 bulbs.
 -- told: SHIPPED means shipped
+-- told: accept NO_DEADLINE
 ALTER TABLE product_details ADD allocated INT;
 UPDATE product_details SET allocated = 1;
 UPDATE orders SET status = 'SHIPPED' WHERE id <> 2;

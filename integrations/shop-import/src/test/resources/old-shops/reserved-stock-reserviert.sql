@@ -2,6 +2,7 @@
 -- Jonas's unpaid one, so 5 are available (verfuegbar). When his order expires, there are 6 cups to sell, and 7 plates.
 -- base: base-german.sql
 -- told: OFFEN means order PLACED
+-- told: accept NO_DEADLINE
 ALTER TABLE varianten ADD reserviert INT;
 ALTER TABLE varianten ADD verfuegbar INT;
 UPDATE varianten SET bestand = 8, reserviert = 3, verfuegbar = 5 WHERE id = 1;

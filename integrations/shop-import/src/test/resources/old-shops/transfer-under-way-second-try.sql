@@ -1,5 +1,6 @@
 -- Tom's card was declined. Now he pays by bank transfer, for which his second payment gives him time until 2037.
 -- His order must not expire before that.
+-- told: stock AT_ORDER
 ALTER TABLE payment ADD expires_at TIMESTAMP NULL;
 UPDATE orders SET status = 'PENDING' WHERE id = 2;
 UPDATE payment SET status = 'FAILED', paid_at = NULL WHERE id = 2;

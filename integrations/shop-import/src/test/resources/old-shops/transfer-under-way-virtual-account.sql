@@ -3,6 +3,7 @@
 -- base: base-korean.sql
 -- told: 입금대기 means order PLACED
 -- told: 입금대기 means payment PENDING
+-- told: stock AT_ORDER
 ALTER TABLE pay ADD vbank_due TIMESTAMP NULL;
 UPDATE shop_order SET order_status = '입금대기' WHERE order_no = 2;
 UPDATE pay SET pay_status = '입금대기', pay_dt = NULL, pg_tid = NULL, vbank_due = '2037-01-01 23:59:59' WHERE id = 2;

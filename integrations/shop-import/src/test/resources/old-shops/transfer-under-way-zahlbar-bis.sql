@@ -3,6 +3,7 @@
 -- base: base-german.sql
 -- told: OFFEN means order PLACED
 -- told: OFFEN means payment PENDING
+-- told: stock AT_ORDER
 ALTER TABLE bestellungen ADD zahlbar_bis DATE;
 UPDATE bestellungen SET zustand = 'OFFEN', zahlbar_bis = '2037-01-15' WHERE bestell_nr = 12;
 UPDATE zahlungen SET zustand = 'OFFEN', bezahlt_am = NULL, transaktion = NULL WHERE id = 2;

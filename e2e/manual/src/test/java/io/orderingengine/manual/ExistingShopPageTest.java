@@ -12,6 +12,7 @@ import io.orderingengine.examples.OutputCapture;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.imports.ShopImport;
+import io.orderingengine.jdbi.imports.StockTaken;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -49,11 +50,11 @@ final class ExistingShopPageTest {
       CREATE TABLE order_item (id BIGINT PRIMARY KEY, order_id BIGINT, product_detail_id BIGINT, unit_price DECIMAL(10, 2), quantity BIGINT);
       CREATE TABLE payment (id BIGINT PRIMARY KEY, order_id BIGINT, status VARCHAR(20), tx_id VARCHAR(50), terminal VARCHAR(9));
       INSERT INTO users VALUES (1, 'Ada');
-      INSERT INTO balance VALUES (1, 1, 2000);
+      INSERT INTO balance VALUES (1, 1, 20.00);
       INSERT INTO product VALUES (1, 'Mug');
-      INSERT INTO product_details VALUES (1, 1, 1250.00, 3);
-      INSERT INTO orders VALUES (1, 1, 'PAID', 3100, 300, 300, '2026-01-02 03:04:05'), (2, 1, 'ON_HOLD', 1550.00, 300, 0, '2026-01-02 03:04:05'), (3, 1, 'CANCELLED', 1250.00, 0, 0, '2026-01-02 03:04:05');
-      INSERT INTO order_item VALUES (1, 1, 1, 1250.00, 2), (2, 2, 1, 1250.00, 1), (3, 3, 1, 1250.00, 1);
+      INSERT INTO product_details VALUES (1, 1, 12.50, 3);
+      INSERT INTO orders VALUES (1, 1, 'PAID', 31.00, 3, 3, '2026-01-02 03:04:05'), (2, 1, 'ON_HOLD', 15.50, 3, 0, '2026-01-02 03:04:05'), (3, 1, 'CANCELLED', 12.50, 0, 0, '2026-01-02 03:04:05');
+      INSERT INTO order_item VALUES (1, 1, 1, 12.50, 2), (2, 2, 1, 12.50, 1), (3, 3, 1, 12.50, 1);
       INSERT INTO payment VALUES (1, 1, 'DONE', 'card-77', 'a'), (3, 3, 'DONE', 'card-79', 'b');
       """;
 
@@ -98,9 +99,11 @@ final class ExistingShopPageTest {
             .means("ON_HOLD", OrderStatus.PLACED)
             .means("ABORTED", PaymentStatus.CANCELLED)
             .means("BONUS", BalanceEntryType.TOP_UP)
-            .shipped("ON_ITS_WAY") // paid, and can no longer be cancelled
+            .shipped("ON_ITS_WAY") // can no longer be cancelled
             .fromBalance("STORE_CREDIT") // a payment method
-            .accept("PAYMENT_KEPT"); // the proposed repair is right
+            .decimals(2) // 12.50 becomes 1250
+            .stockTaken(StockTaken.AT_ORDER) // or AT_PAYMENT, or AT_SHIPMENT
+            .accept("PAYMENT_KEPT", "NO_DEADLINE"); // the proposed repairs are right
     // end::explain[]
     // tag::copy[]
     Schema.in(pool).migrate();
@@ -124,7 +127,9 @@ final class ExistingShopPageTest {
         .select(Table.ORDERS, "SELECT t.*, delivery_fee + gift_wrap AS fee_amount FROM orders t")
         .ignore(Table.PAYMENTS, "terminal")
         .means("ON_HOLD", OrderStatus.PLACED)
-        .accept("PAYMENT_KEPT")
+        .decimals(2)
+        .stockTaken(StockTaken.AT_ORDER)
+        .accept("PAYMENT_KEPT", "NO_DEADLINE")
         .copyTo(store);
     List<String> sent = new ArrayList<>();
     RefundHandler cards =

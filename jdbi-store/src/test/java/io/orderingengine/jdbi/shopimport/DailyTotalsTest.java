@@ -8,7 +8,6 @@ import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
-import io.orderingengine.jdbi.imports.ShopImport;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.spi.OrderingStore;
@@ -56,7 +55,10 @@ class DailyTotalsTest {
                 time -> "'" + DailyActivity.FIRST.plusDays(random.nextInt(9)) + " 03:00:00'");
     DataSource source = H2Databases.inMemory();
     ShopImportOnDatabasesTest.run(DatabaseKind.H2, source, ShopImportOnDatabasesTest.TABLES + rows);
-    ShopImport.from(source).zone(ZoneOffset.UTC).accept("SOURCE_UNCLEAR").copyTo(store);
+    ShopImportOnDatabasesTest.answered(source)
+        .zone(ZoneOffset.UTC)
+        .accept("SOURCE_UNCLEAR")
+        .copyTo(store);
     TestSql.execute(source, "SHUTDOWN");
     return new DailyActivity(seed).run(store, 15);
   }

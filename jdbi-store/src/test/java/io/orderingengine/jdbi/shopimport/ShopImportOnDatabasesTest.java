@@ -13,11 +13,14 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.imports.ImportReport;
 import io.orderingengine.jdbi.imports.ShopImport;
+import io.orderingengine.jdbi.imports.StockTaken;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.ProductOptionRow;
@@ -27,6 +30,7 @@ import io.orderingengine.spi.UserRow;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,13 +95,67 @@ class ShopImportOnDatabasesTest {
     Jdbi.create(database).useHandle(handle -> handle.createScript(filled).execute());
   }
 
+  /** Returns an import with the answers that {@link #TABLES} and {@link #ROWS} need. */
+  static ShopImport answered(DataSource database) {
+    return ShopImport.from(database)
+        .decimals(0)
+        .stockTaken(StockTaken.AT_ORDER)
+        .accept("NO_DEADLINE");
+  }
+
+  @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
+  void shippedInvoiceAndOrderWithASelectedDeadlineDoNotExpire(DatabaseKind kind) {
+    DataSource database = kind.newDatabase();
+    String changes =
+        """
+        UPDATE orders SET status = 'SHIPPED' WHERE id = 63;
+        UPDATE orders SET status = 'PENDING', order_date = :later WHERE id = 62;
+        DELETE FROM payment WHERE id = 82;
+        """;
+    run(kind, database, TABLES + ROWS + changes);
+    TestDatabase.createTables(database);
+    var store = JdbiStore.of(database).build();
+    answered(database)
+        .select(
+            Table.ORDERS, "SELECT t.*, order_date + INTERVAL '14' DAY AS expires_at FROM orders t")
+        .copyTo(store);
+
+    try (OrderingEngine engine =
+        OrderingEngine.builder().manualMaintenance().store(store).build()) {
+      assertThat(TestMaintenance.expireOrders(engine)).isZero();
+      assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(9)).items())
+          .map(order -> order.id().value() + " " + order.state() + " " + order.toPay().amount())
+          .containsExactly("63 SHIPPED_UNPAID 300");
+      PaymentEvent transfer = PaymentEvent.received("transfer", Money.of(300));
+      assertThat(engine.payments().record(OrderId.of(63), transfer).orElseThrow().state())
+          .isEqualTo(OrderState.SHIPPED);
+      assertThat(engine.audit().drifts()).isEmpty();
+    }
+  }
+
+  @OnEachDatabase
+  void onlyColumnsThatCanHaveDecimalsRaiseAQuestion(DatabaseKind kind) {
+    DataSource database = kind.newDatabase();
+    String script =
+        """
+        CREATE TABLE coupon (id INT, quantity DECIMAL(9, 2), discount_price DECIMAL(9, 2), minimum_order DECIMAL(9, 0), highest_discount %s);
+        INSERT INTO coupon VALUES (1, 1, 50, 50, 50);
+        """;
+    run(kind, database, script.formatted(kind == DatabaseKind.POSTGRESQL ? "NUMERIC" : "FLOAT"));
+    ShopImport shop = ShopImport.from(database).only(Table.COUPONS);
+    assertThat(shop.check().findings())
+        .extracting(finding -> finding.value().replaceFirst(" = .*", ""))
+        .containsExactlyInAnyOrder("discount_price", "highest_discount");
+    assertThat(shop.decimals(2).check().findings()).isEmpty();
+  }
+
   @OnEachDatabase(soakOnly = DatabaseKind.MARIADB)
   void importedShopKeepsItsDataAndCanSell(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
     run(kind, database, TABLES + ROWS);
     TestDatabase.createTables(database);
     var store = JdbiStore.of(database).build();
-    ShopImport.from(database).zone(ZoneId.of("Asia/Seoul")).copyTo(store);
+    answered(database).zone(ZoneId.of("Asia/Seoul")).copyTo(store);
 
     try (OrderingEngine engine =
         OrderingEngine.builder().manualMaintenance().store(store).build()) {
@@ -135,7 +193,7 @@ class ShopImportOnDatabasesTest {
     JdbiStore store = JdbiStore.of(database).build();
     ShopImport shop =
         acceptingAllSuggestions(
-            ShopImport.from(database).decimals(2).means("COMPLETED", OrderStatus.PAID));
+            answered(database).decimals(2).means("COMPLETED", OrderStatus.PAID));
     ImportReport report = shop.copyTo(store);
     assertThat(Objects.requireNonNull(report.audit()).drifts()).isEmpty();
     assertThat(shop.copyTo(store)).hasToString(report.toString());
@@ -152,7 +210,7 @@ class ShopImportOnDatabasesTest {
         """;
     boolean isInnoDb = kind == DatabaseKind.MARIADB || kind.isMySql();
     run(kind, database, TABLES + ROWS + renames.replace('"', isInnoDb ? '`' : '"'));
-    ShopImport shop = ShopImport.from(database);
+    ShopImport shop = answered(database);
     String literal =
         Pattern.compile("select\\(Table.ORDERS, \"((?:[^\"\\\\]|\\\\.)*)\"\\)")
             .matcher(shop.check().toString())

@@ -40,6 +40,9 @@ final class CatalogCopier {
     final ProductOptionRow row;
     long sold;
 
+    /** Whether the stock comes from a column that can still count the units of open orders. */
+    boolean mayIncludeOrderedUnits;
+
     CopiedOption(ProductOptionRow row) {
       this.row = row;
     }
@@ -132,7 +135,7 @@ final class CatalogCopier {
     }
     Instant modifiedAt = option.time("modified_at", "created_at");
     String value = option.textOrEmpty("option_value");
-    add(
+    var row =
         new ProductOptionRow(
             option.id(),
             product.id(),
@@ -148,7 +151,8 @@ final class CatalogCopier {
             /* limitOptionId= */ null,
             /* countedAt= */ available < 0 ? modifiedAt : null,
             /* shortage= */ available < 0 ? Long.valueOf(-available) : null,
-            /* countVersion= */ null));
+            /* countVersion= */ null);
+    add(row).mayIncludeOrderedUnits = !option.has("available_stock");
   }
 
   /** Returns the number of units that are available for sale. */
@@ -214,7 +218,7 @@ final class CatalogCopier {
    */
   void addSale(
       SourceOrder order, CopiedOption option, long units, Instant at, Changes.Builder others) {
-    found.add(order, option.row.id(), units);
+    found.add(order, option, units);
     if (units > 0 && at.isAfter(bestSellerStart)) {
       String sold = option.row.productId() + ":" + units;
       others.insert(Table.SALES, new SalesRow(ids.next(), sold, SalesRow.periodOf(at)));

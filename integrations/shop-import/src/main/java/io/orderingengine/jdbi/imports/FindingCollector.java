@@ -21,6 +21,7 @@ final class FindingCollector {
   private static final List<ImportProblem> LISTED_FIRST =
       List.of(
           ImportProblem.FRACTION,
+          ImportProblem.DECIMALS_UNKNOWN,
           ImportProblem.UNKNOWN_WORD,
           ImportProblem.UNREAD_COLUMN,
           ImportProblem.LEFT_OUT,
@@ -41,6 +42,9 @@ final class FindingCollector {
   private final Consumer<ImportFinding> listener;
   private @Nullable String sample;
   private boolean hasFractions;
+
+  /** An example from each amount column that can have decimals, by table and column. */
+  private final Map<List<String>, BigDecimal> decimalColumns = new LinkedHashMap<>();
 
   /** The findings that share one cause. */
   final class FindingGroup {
@@ -180,6 +184,24 @@ final class FindingCollector {
     if (sample == null || (hasFraction && !hasFractions)) {
       sample = amount + " is copied as " + copied;
       hasFractions |= hasFraction;
+    }
+  }
+
+  /** Notes an amount from a column that can have decimals. */
+  void sampleDecimal(Table<?> table, String column, BigDecimal amount) {
+    decimalColumns.putIfAbsent(List.of(table.name(), column), amount);
+  }
+
+  /** Asks for the unit of the columns that can have decimals, unless a fraction has done so. */
+  void askForDecimals() {
+    if (!hasFractions) {
+      decimalColumns.forEach(
+          (name, amount) ->
+              add(
+                  ImportProblem.DECIMALS_UNKNOWN.of(),
+                  "table " + name.get(0),
+                  name.get(1) + " = " + amount.toPlainString(),
+                  0));
     }
   }
 

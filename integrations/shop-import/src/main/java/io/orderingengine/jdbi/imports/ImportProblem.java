@@ -26,6 +26,14 @@ enum ImportProblem {
       "this amount is not a whole number of the smallest unit",
       "say how many decimals the currency has: decimals(2)",
       null),
+  DECIMALS_UNKNOWN(
+      "this column can have decimals, but all amounts are whole: what is their unit?",
+      "decimals(2) if 50.00 means 5000 cents, or decimals(0) if it means 50 won, yen or cents",
+      null),
+  TIME_AHEAD(
+      "this time lies in the next hours: is the time zone right?",
+      "say in which zone the shop writes its times, such as zone(ZoneId.of(\"Europe/Berlin\"))",
+      "the zone is right, and a shipped_at in the future is only planned"),
   PART_OF_A_UNIT("this is not a whole number", "select a whole one, such as 15 for 0.15", null),
   OUT_OF_RANGE("this number is too large", "correct it, or select another one", null),
   NOT_A_NUMBER("this is not a number", "select it as one", null),
@@ -67,17 +75,29 @@ enum ImportProblem {
       "the order is not paid yet, but a part of the money has arrived",
       "let the buyer pay the rest, or cancel it, in the old shop",
       "the rest is still due; the engine refunds the {} after a cancellation"),
+  NO_DEADLINE(
+      "the order is unpaid, and has no deadline",
+      "select one AS expires_at, such as order_date + INTERVAL '14' DAY",
+      "the first maintenance run cancels it, and a later payment is refunded"),
+  UNPAID_WITH_REFUND(
+      "the order is unpaid, but has a refund or returned units: what is still due?",
+      "select its amounts and quantities as they are after the refund, and leave the refund out",
+      "the {} are due, and no units count as returned"),
+  NOT_SHIPPED(
+      "the status %s sounds final, but nothing says that the order was shipped",
+      "say shipped(\"%s\"), or select its shipped_at",
+      "it still has to be shipped, and can be cancelled"),
   UNDERPAID(
       "the order is marked as paid, but its payments are less than its total",
-      "correct the payments",
+      "correct the payments, or select 'PENDING' AS payment_status if the rest is still due",
       "the other {} count as a discount, so that only the amount received can be refunded"),
   ORDER_NOT_PAID(
-      "the order is marked as paid, but its payment is not",
+      "the order is marked as paid or shipped, but its money is missing",
       "%s",
-      "all {} count as a discount, so that nothing can be refunded"),
+      "the {} are still due, as for an invoice, and the order does not expire"),
   ORDER_WITHOUT_PAYMENT(
-      "the order is marked as paid, but nothing says how",
-      "select its payment",
+      "the order is marked as paid or shipped, but nothing says how it was paid",
+      "select its payment, or 'PENDING' AS payment_status if it is still due",
       "all {} count as a provider payment, and can be refunded through the provider"),
   ORDER_WITHOUT_STATUS(
       "the order has no status",
@@ -91,6 +111,10 @@ enum ImportProblem {
       "was the order paid from the balance? An entry has its amount, but may be of another order",
       "say fromBalance(\"…\") with the methods that mean it, or select order_id for the entries",
       "the {} count as a provider payment, and are refunded through the provider"),
+  METHOD_UNCLEAR(
+      "the balance has paid the order: does this refunded payment only record that?",
+      "select its method, such as 'BALANCE' or 'CARD'",
+      "no: a provider received the {} as well and refunded them, and the order stays paid"),
   PAYMENT_KEPT(
       "the order is cancelled, but nothing says that its money went back",
       "correct the payment's status, or say means(\"…\", OrderStatus.PAID) if it was only partly refunded",
@@ -111,6 +135,14 @@ enum ImportProblem {
       "this entry returned money, but names no order",
       "select its order_id",
       "it was for the order named here, and the {} cannot be refunded again"),
+  REFUND_WITHOUT_PAYMENT(
+      "the order has several payments: which one was refunded?",
+      "select that payment's reference for the refund, or the amount AS refunded_amount of that payment",
+      "the {} went back to the first payment, so later refunds go to the others"),
+  STOCK_TAKEN(
+      "the order is unpaid: has the shop subtracted its units from the stock?",
+      "stockTaken(StockTaken.AT_ORDER) if it has, or else AT_PAYMENT or AT_SHIPMENT",
+      null),
   NO_STOCK("the option has no stock: is it unlimited?", "select a number for it", "it becomes 0"),
   STOCK_RESERVED(
       "units of the stock are reserved: can they be sold?",
@@ -156,6 +188,7 @@ enum ImportProblem {
   ORDER_WITHOUT_ITEMS("the order has no items", "an unnamed item is added"),
   ORDER_REFUNDED("the order is not cancelled, but its payment was returned", "copied as cancelled"),
   ORDER_PAID("the order is not marked as paid, but all its money is there", "copied as paid"),
+  SHIPPED_UNPAID("the order is shipped, but not paid", "copied as an invoice that is still due"),
   PAYMENT_REPEATED("the same payment is there twice", "it counts once"),
   PAID_OUTSIDE(
       "the payment has no reference, and no entry of the balance belongs to it",

@@ -20,7 +20,6 @@ public final class ImportReport {
 
   private final Map<String, Long> rows;
   private final Map<String, Long> words;
-  private final List<String> warning;
   private final List<String> assumptions;
   private final List<FindingCollector.FindingGroup> groups;
   private final @Nullable AuditReport audit;
@@ -30,19 +29,16 @@ public final class ImportReport {
    *
    * @param rows the number of rows read from each table
    * @param words the interpretation of each status value, with its number of occurrences
-   * @param warning the lines to show at the top, if any
    * @param groups the findings grouped by cause, in display order
    */
   ImportReport(
       Map<String, Long> rows,
       Map<String, Long> words,
-      List<String> warning,
       List<String> assumptions,
       List<FindingCollector.FindingGroup> groups,
       @Nullable AuditReport audit) {
     this.rows = Collections.unmodifiableMap(rows);
     this.words = Collections.unmodifiableMap(words);
-    this.warning = List.copyOf(warning);
     this.assumptions = List.copyOf(assumptions);
     this.groups = List.copyOf(groups);
     this.audit = audit;
@@ -78,10 +74,6 @@ public final class ImportReport {
             : "Nothing can be copied yet: there is something to decide.");
     if (!isReady()) {
       lines.add("Answer from the top: the first answers often settle the others.");
-    }
-    if (!warning.isEmpty()) {
-      lines.add("");
-      lines.addAll(warning);
     }
     add("To decide first", groups(true), lines);
     add("Rows that do not fit, and what becomes of them", groups(false), lines);

@@ -31,7 +31,7 @@ final class ImportRun {
   private final SourceTables tables;
   private final Map<String, Long> rows = new LinkedHashMap<>();
   private final long lastId;
-  private final StockTaken stockTaken;
+  private final int decimals;
 
   /** The units to subtract from the stock. Empty until the analysis pass has ended. */
   private UnsubtractedUnits unsubtractedUnits = new UnsubtractedUnits(StockTaken.AT_ORDER);
@@ -51,7 +51,7 @@ final class ImportRun {
 
   ImportRun(ImportSettings settings) {
     this.settings = settings;
-    stockTaken = Objects.requireNonNullElse(settings.stockTaken, StockTaken.AT_ORDER);
+    decimals = Objects.requireNonNullElse(settings.decimals, 0);
     jdbi = Jdbi.create(settings.database).setTemplateEngine(TemplateEngine.NOP);
     tables = jdbi.withHandle(handle -> SourceTables.of(handle, settings.selects, settings.ignored));
     long last = 0;
@@ -101,7 +101,7 @@ final class ImportRun {
     var analysis = new OrderAnalysis(tables.has(Table.PAYMENTS));
     scan(analysis, progress);
     analysis.decide(settings.accepted);
-    if (stockTaken != StockTaken.AT_ORDER) {
+    if (settings.stockTaken != null && settings.stockTaken != StockTaken.AT_ORDER) {
       unsubtractedUnits = scan(analysis, fraction -> {}); // the analysis identifies the paid orders
     }
     return analysis;
@@ -112,7 +112,7 @@ final class ImportRun {
    * the units that must still be subtracted from the stock.
    */
   private UnsubtractedUnits scan(OrderAnalysis analysis, DoubleConsumer progress) {
-    var findings = new FindingCollector(Set.of(), settings.decimals, later -> {});
+    var findings = new FindingCollector(Set.of(), decimals, later -> {});
     var statuses = new StatusVocabulary.StatusReader(settings.vocabulary);
     return copy(null, null, analysis, statuses, new ProviderPaymentCopier(), findings, progress);
   }
@@ -129,42 +129,20 @@ final class ImportRun {
       OrderAnalysis analysis,
       Consumer<ImportFinding> reader,
       DoubleConsumer progress) {
-    var findings = new FindingCollector(settings.accepted, settings.decimals, reader);
+    var findings = new FindingCollector(settings.accepted, decimals, reader);
     if (store == null) {
       jdbi.useHandle(handle -> new UnrecognizedColumnCheck(tables, findings, handle).run());
     }
     var payments = new ProviderPaymentCopier();
     new DuplicateIdCheck(jdbi, tables, payments, findings).run();
     var statuses = new StatusVocabulary.StatusReader(settings.vocabulary);
-    UnsubtractedUnits found =
-        copy(store, batches, analysis, statuses, payments, findings, progress);
+    copy(store, batches, analysis, statuses, payments, findings, progress);
+    if (settings.decimals == null) {
+      findings.askForDecimals();
+    }
     List<String> assumptions = assumptions(findings, statuses, analysis);
     return new ImportReport(
-        rows,
-        statuses.interpretations(),
-        warning(found.unpaid()),
-        assumptions,
-        findings.groups(),
-        audit(store));
-  }
-
-  /**
-   * Returns a warning that the source shop's stock might still include the units of unpaid orders.
-   * Returns an empty list if no warning is needed. The warning does not block the copy, because
-   * existing programs that never call {@code stockTaken} must keep working.
-   */
-  private List<String> warning(long unpaid) {
-    if (unpaid == 0
-        || settings.stockTaken != null
-        || !tables.has(Table.PRODUCT_OPTIONS)
-        || tables.has(Table.PRODUCT_OPTIONS, "available_stock")) {
-      return List.of();
-    }
-    return List.of(
-        "WARNING: the %,d units of unpaid orders are added to the stock when those orders expire."
-            .formatted(unpaid),
-        "  If your shop has not subtracted them yet, the engine will sell units that do not exist.",
-        "  → stockTaken(StockTaken.AT_PAYMENT) or AT_SHIPMENT; or AT_ORDER, if they are subtracted");
+        rows, statuses.interpretations(), assumptions, findings.groups(), audit(store));
   }
 
   private UnsubtractedUnits copy(
@@ -178,15 +156,10 @@ final class ImportRun {
     long all = rows.values().stream().mapToLong(count -> count).sum();
     var shop =
         new SourceShopReader(
-            jdbi,
-            tables,
-            settings.zone,
-            settings.decimals,
-            findings,
-            new ProgressCounter(all, progress));
+            jdbi, tables, settings.zone, decimals, findings, new ProgressCounter(all, progress));
     var ids = new ImportIdGenerator(lastId, store);
     Map<Long, CopiedCoupon> coupons = new HashMap<>();
-    var found = new UnsubtractedUnits(stockTaken);
+    var found = new UnsubtractedUnits(settings.stockTaken);
     try (var writer = new BatchingRowWriter(batches)) {
       new CouponCopier(shop, statuses, coupons, writer, ids).run();
       var catalog = new CatalogCopier(shop, statuses, writer, ids, unsubtractedUnits, found);
@@ -213,7 +186,7 @@ final class ImportRun {
   private List<String> assumptions(
       FindingCollector findings, StatusVocabulary.StatusReader statuses, OrderAnalysis analysis) {
     String sample = findings.sample();
-    boolean isWhole = settings.decimals > 0 && !findings.hasFractions();
+    boolean isWhole = decimals > 0 && !findings.hasFractions();
     boolean hasOrders = tables.has(Table.ORDERS);
     boolean hasCoupons = tables.has(Table.COUPONS);
     return Stream.of(
@@ -228,9 +201,6 @@ final class ImportRun {
                 hasCoupons && !tables.has(Table.COUPONS, "valid_days"),
                 "Coupons that are issued from now on are valid for a year, or until the coupon ends."),
             when(
-                hasOrders && !tables.has(Table.ORDERS, "expires_at"),
-                "Unpaid orders count as expired: the first maintenance run cancels them."),
-            when(
                 hasOrders && !tables.has(Table.ORDERS, "shipped_at"),
                 "Only orders whose status says so were shipped. All others can be cancelled."),
             when(
@@ -244,7 +214,7 @@ final class ImportRun {
   }
 
   private String stockAssumption() {
-    return switch (stockTaken) {
+    return switch (Objects.requireNonNullElse(settings.stockTaken, StockTaken.AT_ORDER)) {
       case AT_ORDER -> "The stock is what can still be sold: unpaid orders have taken their units.";
       case AT_PAYMENT -> "The units of unpaid orders are subtracted from the stock.";
       case AT_SHIPMENT -> "The units of unshipped orders are subtracted from the stock.";

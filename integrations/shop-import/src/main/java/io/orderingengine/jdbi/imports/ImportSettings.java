@@ -28,7 +28,9 @@ final class ImportSettings {
   final Set<String> accepted = new HashSet<>();
 
   StatusVocabulary vocabulary = StatusVocabulary.builtIn();
-  int decimals;
+
+  /** The number of decimal places of the currency, or null if not configured. */
+  @Nullable Integer decimals;
 
   /**
    * The point at which the source shop subtracts ordered units from its stock, or null if not

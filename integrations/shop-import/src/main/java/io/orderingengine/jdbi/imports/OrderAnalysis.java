@@ -31,6 +31,7 @@ final class OrderAnalysis {
       new HashMap<>();
 
   private final boolean hasPayments;
+  private final Instant now = Instant.now();
 
   /**
    * The order that each refund was matched to, keyed by the id of the refund's balance history row.
@@ -56,6 +57,11 @@ final class OrderAnalysis {
 
   boolean hasPayments() {
     return hasPayments;
+  }
+
+  /** Returns the start of the import, so that all passes agree on which times lie in the future. */
+  Instant now() {
+    return now;
   }
 
   /**

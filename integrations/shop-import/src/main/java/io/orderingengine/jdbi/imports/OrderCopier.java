@@ -81,6 +81,8 @@ final class OrderCopier {
           isPaid && isSinglePayment
               ? row
               : row(userId, coupon, coupons.couponOf(coupon), received - providerRefunded);
+    } else {
+      payments.addRefunded(order, paidAt(), ids, others);
     }
     writer.add(Table.ORDERS, row, others.build(), order.items().size() + 2);
   }
@@ -171,7 +173,7 @@ final class OrderCopier {
         refunds,
         held,
         /* isShared= */ false,
-        /* acceptedAt= */ null,
+        order.acceptedAt(),
         /* keptAmount= */ null,
         /* chosenBalanceAmount= */ null,
         /* deductedAmount= */ null,

@@ -6,6 +6,7 @@ import io.orderingengine.jdbi.imports.StatusVocabulary.Source;
 import io.orderingengine.order.OrderStatus;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class OrderPaymentBreakdown {
   private final SourceRow order;
   private final SourcePayments payments;
   private final boolean isPaid;
+  private final boolean isCancelled;
   private long used;
   private final long returned;
   private final List<SourceRow> providerPayments = new ArrayList<>();
@@ -48,18 +50,42 @@ final class OrderPaymentBreakdown {
     this.order = order;
     this.payments = payments;
     isPaid = recordedStatus == OrderStatus.PAID;
+    isCancelled = recordedStatus == OrderStatus.CANCELLED;
     if (balance.used(order.id()) == 0) {
       matchEntries(balance, recordedStatus, statuses);
     }
-    if (balance.returned(order.id()) == 0 && recordedStatus == OrderStatus.CANCELLED) {
+    if (balance.returned(order.id()) == 0 && isCancelled) {
       balance.matchRefund(order);
     }
     used = balance.used(order.id());
     returned = balance.returned(order.id());
+    findProviderPayments(statuses);
+  }
+
+  /**
+   * Finds the payments that do not merely record the payment from the balance. Once rows account
+   * for that payment, a further row of the same amount is a provider payment.
+   */
+  private void findProviderPayments(StatusVocabulary.StatusReader statuses) {
+    long recorded =
+        payments.received().stream()
+            .filter(payment -> statuses.meaning(payment, "method", Source.class) == Source.BALANCE)
+            .mapToLong(payments::amount)
+            .sum();
     for (SourceRow payment : payments.received()) {
-      if (!duplicatesBalancePayment(payment, statuses)) {
+      Source source = statuses.meaning(payment, "method", Source.class);
+      boolean isSame = source == null && recorded < used && payments.amount(payment) == used;
+      if (isSame && !payment.has("reference")) {
+        recorded += used;
+      } else if (source != Source.BALANCE) {
         providerPayments.add(payment);
+        if (isSame) {
+          ambiguous.add(payment);
+        }
       }
+    }
+    if (recorded >= used) {
+      ambiguous.clear();
     }
   }
 
@@ -89,17 +115,6 @@ final class OrderPaymentBreakdown {
     return payment.has("reference") ? PaymentSourceHint.REFERENCE : PaymentSourceHint.NONE;
   }
 
-  /** Returns whether a payment row merely duplicates a payment from the balance. */
-  private boolean duplicatesBalancePayment(
-      SourceRow payment, StatusVocabulary.StatusReader statuses) {
-    Source source = statuses.meaning(payment, "method", Source.class);
-    boolean isSame = source == null && used > 0 && payments.amount(payment) == used;
-    if (isSame && payment.has("reference")) {
-      ambiguous.add(payment);
-    }
-    return source == Source.BALANCE || (isSame && !payment.has("reference"));
-  }
-
   /**
    * Returns the sum of the payment rows that could be duplicate records of a payment from the
    * customer's balance. These rows count as duplicates if the balance paid for the whole order.
@@ -116,7 +131,7 @@ final class OrderPaymentBreakdown {
    */
   void setCost(long cost, BalanceCopier balance) {
     if (cost == used) {
-      providerPayments.removeAll(ambiguous);
+      dropAmbiguous();
     }
     if (isPaid && !providerPayments.isEmpty() && received() >= 0) {
       Instant paidAt = providerPayments.get(0).time("paid_at");
@@ -130,6 +145,41 @@ final class OrderPaymentBreakdown {
     Instant at = order.time("order_date", "created_at");
     balance.addRefundCandidate(
         new RefundCandidate(order.id(), order.oldId(), at, left, order.amount("refunded_amount")));
+  }
+
+  /**
+   * Drops the payments that duplicate the payment from the balance. Asks about one that was
+   * refunded although the balance was not, because a provider may have received it.
+   */
+  private void dropAmbiguous() {
+    providerPayments.removeAll(ambiguous);
+    if (isCancelled || returned > 0 || payments.refunded() - received() < used) {
+      return;
+    }
+    ambiguous.stream()
+        .max(Comparator.comparingLong(payments::returned))
+        .ifPresent(
+            payment -> {
+              order.report(ImportProblem.METHOD_UNCLEAR, used, payment.textOrEmpty("reference"));
+              providerPayments.add(payment);
+            });
+  }
+
+  /** Drops the provider payments of an order whose money has not arrived after all. */
+  void dropProviderPayments() {
+    providerPayments.clear();
+    settled = 0;
+  }
+
+  /** Returns what is left to pay of an unpaid order. */
+  long due(long cost) {
+    long held = providerPayments.isEmpty() ? 0 : Math.max(0, received() - payments.refunded());
+    return cost - Math.max(0, used - returned) - held;
+  }
+
+  /** Returns whether any row records a refunded amount. */
+  boolean hasRefunds() {
+    return returned > 0 || payments.refunded() > 0 || order.amount("refunded_amount") > 0;
   }
 
   /**
@@ -181,7 +231,7 @@ final class OrderPaymentBreakdown {
    * stays with the order, unless it was refunded.
    */
   void settleUnpaid() {
-    keptFromBalance = used - returned;
+    keptFromBalance = Math.max(0, used - returned);
   }
 
   /**
@@ -229,7 +279,8 @@ final class OrderPaymentBreakdown {
     refunded = Math.max(refunded, returnedValue);
     long paidOutside = Math.max(0, cost - used);
     long others = Math.max(0, refunded - known - Math.max(0, paidOutside - refundedByProviders()));
-    keptFromBalance = Math.max(0, Math.min(cost, used) - returned - others);
+    long kept = Math.min(cost, used) - returned - others;
+    keptFromBalance = Math.max(0, Math.min(kept, cost - refunded));
   }
 
   /** Returns the part of the balance payment that has not been refunded. */

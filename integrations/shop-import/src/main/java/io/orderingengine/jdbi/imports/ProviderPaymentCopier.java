@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * Copies provider payments and their refunds, keyed by payment reference. The engine can then find
@@ -54,10 +55,51 @@ final class ProviderPaymentCopier {
       Instant at,
       ImportIdGenerator ids,
       Changes.Builder rows) {
-    long id = order.row().id();
-    RepaymentReason reason = order.isLive() ? RepaymentReason.REFUND : RepaymentReason.CANCELLATION;
+    checkRefundsNameTheirPayment(order, received - refunded);
     List<PaymentShare> parts =
         withRefundedOverpayment(order, parts(order, reference, received - refunded, refunded));
+    insert(order, parts, at, ids, rows);
+    return parts.size() == 1
+        && parts.get(0).reference.equals(reference)
+        && parts.get(0).overpaid == 0;
+  }
+
+  /** Adds the refunded provider payments of an order that the balance has paid. */
+  void addRefunded(SourceOrder order, Instant at, ImportIdGenerator ids, Changes.Builder rows) {
+    insert(order, withRefundedOverpayment(order, List.of()), at, ids, rows);
+  }
+
+  /**
+   * Asks about a refund that could belong to several payments. After a wrong guess, the engine
+   * would send later refunds to a payment that has no money left.
+   *
+   * @param kept what the providers still hold for the order
+   */
+  private static void checkRefundsNameTheirPayment(SourceOrder order, long kept) {
+    Map<String, Long> left = amountsByReference(order);
+    left.replaceAll((name, amount) -> amount - order.payments().returned().getOrDefault(name, 0L));
+    left.values().removeIf(amount -> amount <= 0);
+    long unnamed =
+        left.values().stream().mapToLong(Long::longValue).sum()
+            - kept
+            - order.money().overpayment(order.bill().payment());
+    if (kept > 0 && unnamed > 0 && left.size() > 1) {
+      String names =
+          left.keySet().stream()
+              .map(name -> name.isEmpty() ? "no reference" : name)
+              .collect(Collectors.joining(" or "));
+      order.row().report(ImportProblem.REFUND_WITHOUT_PAYMENT, unnamed, names);
+    }
+  }
+
+  private void insert(
+      SourceOrder order,
+      List<PaymentShare> parts,
+      Instant at,
+      ImportIdGenerator ids,
+      Changes.Builder rows) {
+    long id = order.row().id();
+    RepaymentReason reason = order.isLive() ? RepaymentReason.REFUND : RepaymentReason.CANCELLATION;
     for (PaymentShare part : parts) {
       String name = uniqueReference(order, part.reference);
       rows.insert(
@@ -75,9 +117,6 @@ final class ProviderPaymentCopier {
             RepaymentRow.imported(ids.next(), id, unusable, name, part.overpaid, at));
       }
     }
-    return parts.size() == 1
-        && parts.get(0).reference.equals(reference)
-        && parts.get(0).overpaid == 0;
   }
 
   /**

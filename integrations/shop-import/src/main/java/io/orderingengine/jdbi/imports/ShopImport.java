@@ -67,10 +67,7 @@ public final class ShopImport {
     this.settings = settings;
   }
 
-  /**
-   * Returns an import that reads from the given source database. By default, amounts have no
-   * decimals, and times are in the JVM's time zone.
-   */
+  /** Returns an import that reads from the given source database. */
   public static ShopImport from(DataSource oldDatabase) {
     return new ShopImport(new ImportSettings(Require.present("oldDatabase", oldDatabase)));
   }
@@ -146,8 +143,10 @@ public final class ShopImport {
   }
 
   /**
-   * Declares the source status values that mark an order as paid and shipped. Such orders can be
-   * returned, but not cancelled.
+   * Declares the source status values that mark an order as shipped. Such orders can be returned,
+   * but not cancelled. They count as paid, unless their payments say otherwise. For a status that
+   * means "shipped, but unpaid", call {@link #means(String, OrderStatus)} with {@code PLACED}
+   * afterwards.
    */
   public ShopImport shipped(String... words) {
     return with(next -> next.vocabulary = next.vocabulary.shipped(words));
@@ -199,8 +198,8 @@ public final class ShopImport {
   /**
    * Declares when the old shop subtracts an order's units from its stock. If orders need more units
    * than the stock has, the option is copied with a {@linkplain
-   * io.orderingengine.catalog.StockLevel#shortage shortage}. Without this call, the import assumes
-   * {@link StockTaken#AT_ORDER}, and the report warns if there are unpaid orders.
+   * io.orderingengine.catalog.StockLevel#shortage shortage}. Without this call, an unpaid order
+   * raises a question, and the units of paid orders count as subtracted.
    */
   public ShopImport stockTaken(StockTaken when) {
     Require.present("when", when);
@@ -209,7 +208,8 @@ public final class ShopImport {
 
   /**
    * Sets the number of decimal places of the currency. With 2, a price of 12.50 becomes 1250 minor
-   * units.
+   * units. Without this call, integer columns hold minor units, and a column that can have decimals
+   * raises a question.
    */
   public ShopImport decimals(int decimals) {
     Require.within(0, MAX_DECIMALS, "decimals", decimals);
@@ -218,7 +218,7 @@ public final class ShopImport {
 
   /**
    * Sets the time zone for timestamps that are stored without one. The default is the JVM's time
-   * zone.
+   * zone. An order's time in the next 26 hours raises a question, because the zone may be wrong.
    */
   public ShopImport zone(ZoneId zone) {
     Require.present("zone", zone);

@@ -20,9 +20,16 @@ import java.util.stream.Stream;
  * @param suggested the column's name in {@linkplain SourceDialect#suggested suggested SQL}
  * @param type a constant of {@link Types}
  * @param typeName the database's name for the type, in lower case
+ * @param hasFreeScale whether the type is a decimal whose values each have their own scale
  */
 record SourceColumn(
-    String name, String sql, String idSql, String suggested, int type, String typeName) {
+    String name,
+    String sql,
+    String idSql,
+    String suggested,
+    int type,
+    String typeName,
+    boolean hasFreeScale) {
   private static final Set<Integer> NUMBERS =
       Set.of(
           Types.TINYINT,
@@ -61,7 +68,8 @@ record SourceColumn(
         TEXTS.contains(data.getColumnType(index)) ? value : uuidAsText(value, database),
         database.suggested(label),
         data.getColumnType(index),
-        type);
+        type,
+        type.equals("decfloat") || (type.equals("numeric") && data.getPrecision(index) == 0));
   }
 
   private static String uuidAsText(String value, SourceDialect database) {

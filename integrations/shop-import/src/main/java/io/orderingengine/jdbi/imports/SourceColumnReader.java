@@ -50,6 +50,13 @@ record SourceColumnReader(String name, ValueType valueType, SourceColumn column,
     }
   }
 
+  /** Returns whether a number of this column could be an amount such as 50.00 euros. */
+  boolean mayBeInMajorUnits(BigDecimal number) {
+    return valueType == ValueType.AMOUNT
+        && number.signum() != 0
+        && (number.scale() > 0 || column.isFloating() || column.hasFreeScale());
+  }
+
   /**
    * Handles a failure to read a value. Returns null for MySQL's zero date, which the driver
    * rejects. Returns an {@link UnreadableValue} for any other value.

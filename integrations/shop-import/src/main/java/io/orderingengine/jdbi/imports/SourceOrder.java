@@ -22,7 +22,13 @@ final class SourceOrder {
   private final AllocatedAmounts bill;
   private final List<OrderItemRow> itemRows;
   private final OrderStatus status;
-  private final boolean isShipped;
+  private final SourceShipping shipping;
+
+  /** Whether the order is unpaid, but does not expire, like an invoice. */
+  private final boolean isAcceptedUnpaid;
+
+  /** Whether the order is unpaid, and the source shop has not given it a paid status either. */
+  private final boolean isUnpaidInSource;
 
   SourceOrder(
       SourceRow row,
@@ -45,7 +51,7 @@ final class SourceOrder {
     this.payments = SourcePayments.of(row, payments, statuses);
     PaymentStatus recordedPayment = statuses.read(row, "payment_status", PaymentStatus.class);
     OrderStatus recorded = recordedStatus(recordedPayment, statuses);
-    isShipped = statuses.isShipped(row);
+    shipping = new SourceShipping(row, statuses, analysis.now());
     if (payments.stream().anyMatch(SourceRow::hasSuppressedFindings)) {
       row.suppressStatusFindings();
     }
@@ -62,27 +68,42 @@ final class SourceOrder {
     AllocatedAmounts billed = analysis.allocate(row, amounts, isUncheckable);
     long cost = billed.payment();
     money.setCost(cost, balance);
-    status = recorded == OrderStatus.CANCELLED ? recorded : status(recorded, cost);
-    boolean isRecordedUnpaid =
-        recorded == OrderStatus.PAID
-            && (recordedPayment == PaymentStatus.PENDING
-                || recordedPayment == PaymentStatus.CANCELLED);
-    long missing =
-        status == OrderStatus.PAID ? missing(cost, isRecordedUnpaid, analysis.hasPayments()) : 0;
+    OrderStatus claimed = recorded == OrderStatus.CANCELLED ? recorded : status(recorded, cost);
+    boolean isStillDue =
+        recorded == OrderStatus.PAID && isStillDue(cost, recordedPayment, statuses.isShipped(row));
+    status = isStillDue ? OrderStatus.PLACED : claimed;
+    isAcceptedUnpaid = isStillDue || (status == OrderStatus.PLACED && shipping.hasLeft());
+    isUnpaidInSource = claimed == OrderStatus.PLACED || (isStillDue && statuses.isShipped(row));
+    if (isAcceptedUnpaid && !isStillDue) {
+      reportDue(ImportProblem.SHIPPED_UNPAID.of(), cost);
+    }
+    long missing = status == OrderStatus.PAID ? missing(cost, analysis.hasPayments()) : 0;
     bill = missing == 0 ? billed : analysis.allocate(amounts, cost - missing);
     itemRows = soldItems();
+    boolean isReturned =
+        recordedPayment == PaymentStatus.REFUNDED
+            || recordedPayment == PaymentStatus.PARTLY_REFUNDED
+            || statuses.meaning(row, "status", PaymentStatus.class)
+                == PaymentStatus.PARTLY_REFUNDED;
+    long returnedValue = ReturnedUnitsInference.value(itemRows, recordedReturns());
     if (status == OrderStatus.PAID) {
-      boolean isReturned =
-          recordedPayment == PaymentStatus.REFUNDED
-              || recordedPayment == PaymentStatus.PARTLY_REFUNDED
-              || statuses.meaning(row, "status", PaymentStatus.class)
-                  == PaymentStatus.PARTLY_REFUNDED;
-      money.settlePaid(
-          bill.payment(), isReturned, ReturnedUnitsInference.value(itemRows, recordedReturns()));
+      money.settlePaid(bill.payment(), isReturned, returnedValue);
     } else if (status == OrderStatus.CANCELLED) {
       money.settleCancelled(bill.payment());
     } else {
       money.settleUnpaid();
+      checkUnpaid(cost, isReturned || returnedValue > 0);
+    }
+    if (isLive()) {
+      shipping.checkStatus();
+    }
+  }
+
+  private void checkUnpaid(long cost, boolean isReturned) {
+    if (isAcceptedUnpaid && (isReturned || money.hasRefunds())) {
+      reportDue(ImportProblem.UNPAID_WITH_REFUND.of(), cost);
+    } else if (!isAcceptedUnpaid && deadline() == null) {
+      row.report(ImportProblem.NO_DEADLINE);
     }
   }
 
@@ -126,17 +147,51 @@ final class SourceOrder {
       row.report(ImportProblem.ORDER_REFUNDED);
       return OrderStatus.CANCELLED;
     }
-    if (received > refunded) {
+    if (received > refunded && !shipping.hasLeft()) {
       row.report(
           ImportProblem.PARTLY_PAID, received - refunded, compared(received - refunded, due));
     }
     return OrderStatus.PLACED;
   }
 
+  /**
+   * Returns whether the buyer still has to pay an order whose status counts as paid. That is a
+   * question, unless the status only says "shipped", and the shop records that it awaits the money.
+   */
+  private boolean isStillDue(
+      long cost, @Nullable PaymentStatus recordedPayment, boolean isShippedStatus) {
+    long due = cost - money.fromBalance();
+    boolean isRecordedUnpaid =
+        recordedPayment == PaymentStatus.PENDING || recordedPayment == PaymentStatus.CANCELLED;
+    boolean isCovered = money.received() < 0 || money.received() >= due;
+    boolean lacksMoney =
+        payments.first() != null
+            && !isCovered
+            && (money.providerPayments().isEmpty() || shipping.hasLeft());
+    if (due <= 0 || !(isRecordedUnpaid || lacksMoney)) {
+      return false;
+    }
+    if (isCovered) {
+      money.dropProviderPayments();
+    }
+    boolean isAwaited = isRecordedUnpaid || (recordedPayment == null && payments.isAwaited());
+    reportDue(
+        isShippedStatus && isAwaited && !isCovered && !row.has("paid_at")
+            ? ImportProblem.SHIPPED_UNPAID.of()
+            : ImportProblem.ORDER_NOT_PAID.of(howToCorrectUnpaid(isRecordedUnpaid)),
+        cost);
+    return true;
+  }
+
+  private void reportDue(ImportProblem.Cause cause, long cost) {
+    long due = money.due(cost);
+    row.report(cause, due, row.money(due));
+  }
+
   private String howToCorrectUnpaid(boolean isRecordedUnpaid) {
     SourceRow payment = payments.first();
     if (isRecordedUnpaid || payment == null || payment.has("status") || payment.has("paid_at")) {
-      return "correct one of them";
+      return "correct the order or its payments";
     }
     return "the payment has neither a status nor a paid_at. If its money has arrived, select 'PAID' AS status for Table.PAYMENTS";
   }
@@ -145,25 +200,23 @@ final class SourceOrder {
    * Returns the amount by which the payments of a paid order fall short of its cost. The import
    * turns that amount into a discount. Also reports underpayments and overpayments as problems.
    */
-  private long missing(long cost, boolean isRecordedUnpaid, boolean hasPayments) {
+  private long missing(long cost, boolean hasPayments) {
     long due = cost - money.fromBalance();
     long received = money.received();
     long overpaid = money.overpayment(cost);
     boolean hasPayment = payments.first() != null;
-    if (due > 0 && (isRecordedUnpaid || (hasPayment && money.providerPayments().isEmpty()))) {
-      row.report(
-          ImportProblem.ORDER_NOT_PAID.of(howToCorrectUnpaid(isRecordedUnpaid)),
-          due,
-          row.money(due));
-      return due;
-    }
     if (hasPayment && received >= 0 && received < due) {
       row.report(ImportProblem.UNDERPAID, due - received, compared(received, due));
       return due - received;
     }
+    boolean mayBeInvoice =
+        shipping.hasLeft()
+            && row.hasColumn("paid_at")
+            && !row.has("paid_at")
+            && !row.has("payment_status");
     if (overpaid > 0) {
       row.report(ImportProblem.PAID_TWICE, overpaid, compared(cost + overpaid, cost));
-    } else if (due > 0 && !hasPayment && hasPayments) {
+    } else if (due > 0 && !hasPayment && (hasPayments || mayBeInvoice)) {
       row.report(ImportProblem.ORDER_WITHOUT_PAYMENT, due, row.money(due));
     }
     return 0;
@@ -239,6 +292,10 @@ final class SourceOrder {
     return status;
   }
 
+  boolean isUnpaidInSource() {
+    return isUnpaidInSource;
+  }
+
   boolean isLive() {
     return status != OrderStatus.CANCELLED;
   }
@@ -262,27 +319,29 @@ final class SourceOrder {
     return status == OrderStatus.PAID ? money.refunded() : wasPaid() ? bill.payment() : 0;
   }
 
-  /**
-   * Returns the payment deadline from the payment row or the order row. Falls back to the order
-   * date, so that an order without a deadline counts as expired.
-   */
-  Instant expiresAt() {
+  /** Returns the payment deadline from the payment row or the order row, or null. */
+  private @Nullable Instant deadline() {
     SourceRow payment = payments.first();
     Instant end = payment == null ? null : payment.time("expires_at");
-    return end == null ? row.time("expires_at", "order_date", "created_at") : end;
+    return end == null ? row.time("expires_at") : end;
   }
 
-  /**
-   * Returns the shipping time, or null if the order was not shipped. If only the status indicates
-   * shipping, returns the order's modification time.
-   */
-  @Nullable Instant shippedAt() {
-    Instant time = row.time("shipped_at");
-    if (time != null && time.isAfter(Instant.now())) {
-      time = null; // a future time is only a planned shipping date
+  /** Returns the payment deadline, or the order date if there is none. */
+  Instant expiresAt() {
+    return Objects.requireNonNullElse(deadline(), date());
+  }
+
+  /** Returns when the order was accepted unpaid, or null if it was not. */
+  @Nullable Instant acceptedAt() {
+    if (!isAcceptedUnpaid) {
+      return null;
     }
-    return time == null && status == OrderStatus.PAID && isShipped
-        ? row.time("modified_at", "order_date", "created_at")
-        : time;
+    Instant shippedAt = shippedAt();
+    return shippedAt != null && shippedAt.isBefore(date()) ? shippedAt : date();
+  }
+
+  /** Returns the shipping time, or null if the order was not shipped. */
+  @Nullable Instant shippedAt() {
+    return shipping.time(isLive());
   }
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param isImplied whether {@code refunded} is inferred from a payment's status, because no refund
  *     amount is recorded
  * @param isUnclear whether the refunded amount of some payment is unknown
+ * @param isAwaited whether a payment is recorded as pending or failed
  * @param first the first successful payment, or the last row if no payment succeeded; null if there
  *     are no rows
  */
@@ -32,6 +33,7 @@ record SourcePayments(
     Map<String, Long> returned,
     boolean isImplied,
     boolean isUnclear,
+    boolean isAwaited,
     @Nullable SourceRow first) {
   static SourcePayments of(
       SourceRow order, List<SourceRow> rows, StatusVocabulary.StatusReader statuses) {
@@ -41,10 +43,12 @@ record SourcePayments(
     long parts = 0;
     long implied = 0;
     boolean isUnclear = false;
+    boolean isAwaited = false;
     for (SourceRow row : rows) {
       PaymentStatus status = status(row, statuses);
       long amount = amount(row, order);
       if (status == PaymentStatus.PENDING) {
+        isAwaited |= row.has("status") || row.hasColumn("paid_at");
         continue;
       }
       String reference = row.textOrEmpty("reference");
@@ -80,7 +84,7 @@ record SourcePayments(
     long refunded = parts + (refunds > 0 ? refunds : implied) - repeated;
     boolean isImplied = implied > 0 && refunded == implied;
     return new SourcePayments(
-        order, received, refunded, repeated, returned, isImplied, isUnclear, first);
+        order, received, refunded, repeated, returned, isImplied, isUnclear, isAwaited, first);
   }
 
   /**
@@ -101,6 +105,11 @@ record SourcePayments(
               : PaymentStatus.PENDING;
       case PENDING, CANCELLED -> PaymentStatus.PENDING;
     };
+  }
+
+  /** Returns the refunds that name a payment's reference. */
+  long returned(SourceRow payment) {
+    return returned.getOrDefault(payment.textOrEmpty("reference"), 0L);
   }
 
   /** Returns a payment's amount, or the order's amount if the payment has none. */

@@ -2,6 +2,7 @@ package io.orderingengine.jdbi.imports;
 
 import io.orderingengine.jdbi.imports.SourceRowCursor.KeyedSourceRow;
 import io.orderingengine.spi.Table;
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -54,6 +55,9 @@ record SourceRowMapper(
       Object value = column.read(row, zone);
       if (value != null) {
         values.putIfAbsent(column.name(), value);
+      }
+      if (value instanceof BigDecimal amount && column.mayBeInMajorUnits(amount)) {
+        findings.sampleDecimal(table, column.name(), amount);
       }
     }
     return new SourceRow(table, names, values, decimals, findings);

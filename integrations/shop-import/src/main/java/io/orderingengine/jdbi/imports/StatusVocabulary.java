@@ -194,9 +194,9 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
       String means = "means(\"%s\", %s.…)".formatted(text, type.getSimpleName());
       if (type == OrderStatus.class) {
         return means
-            + " (CANCELLED if it was cancelled and refunded), or shipped(\""
+            + " (PAID if it still has to be shipped, CANCELLED if it was cancelled and refunded), or shipped(\""
             + text
-            + "\") if it was paid and sent";
+            + "\") if it was sent";
       }
       String select =
           "select(Table." + SourceTable.constant(row.table()) + ", \"SELECT t.*, … AS %s FROM …\")";
@@ -238,6 +238,11 @@ record StatusVocabulary(Map<StatusValue, Enum<?>> meanings, Set<StatusValue> exp
       }
       Enum<?> delivery = vocabulary.meanings().get(StatusValue.of(Delivery.class, text));
       return delivery == Delivery.SHIPPED || (delivery != null && row.has("shipped_at"));
+    }
+
+    /** Returns whether an order's status means "completed", which may or may not be shipped. */
+    boolean isDone(SourceRow order) {
+      return vocabulary.means(order.textOrEmpty("status"), Delivery.DONE);
     }
 
     /**

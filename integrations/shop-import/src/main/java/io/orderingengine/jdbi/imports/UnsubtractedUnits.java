@@ -1,8 +1,8 @@
 package io.orderingengine.jdbi.imports;
 
-import io.orderingengine.order.OrderStatus;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the units that are already ordered but still included in the source shop's stock. The
@@ -10,38 +10,31 @@ import java.util.Map;
  * these units twice. The counts are collected in one pass over the orders.
  */
 final class UnsubtractedUnits {
-  private final StockTaken taken;
+  private final @Nullable StockTaken taken;
   private final Map<Long, Long> byOption = new HashMap<>();
-  private long unpaid;
 
-  UnsubtractedUnits(StockTaken taken) {
+  /**
+   * Creates an empty count.
+   *
+   * @param taken when the source shop subtracts units, or null if the user has not said so
+   */
+  UnsubtractedUnits(@Nullable StockTaken taken) {
     this.taken = taken;
   }
 
   /** Adds an order item's unrefunded units. The order must not be cancelled. */
-  void add(SourceOrder order, long option, long units) {
-    boolean isUnpaid = order.status() == OrderStatus.PLACED;
-    unpaid += isUnpaid ? units : 0;
-    boolean isInStock =
-        switch (taken) {
-          case AT_ORDER -> false;
-          case AT_PAYMENT -> isUnpaid;
-          case AT_SHIPMENT -> order.shippedAt() == null;
-        };
-    if (isInStock) {
-      byOption.merge(option, units, Long::sum);
+  void add(SourceOrder order, CatalogCopier.CopiedOption option, long units) {
+    boolean isUnpaid = order.isUnpaidInSource();
+    if (taken == null && isUnpaid && option.mayIncludeOrderedUnits) {
+      order.row().report(ImportProblem.STOCK_TAKEN);
+    }
+    if ((taken == StockTaken.AT_PAYMENT && isUnpaid)
+        || (taken == StockTaken.AT_SHIPMENT && order.shippedAt() == null)) {
+      byOption.merge(option.row.id(), units, Long::sum);
     }
   }
 
   long of(long option) {
     return byOption.getOrDefault(option, 0L);
-  }
-
-  /**
-   * Returns the number of units in all unpaid orders, whether or not the source shop has subtracted
-   * them from its stock.
-   */
-  long unpaid() {
-    return unpaid;
   }
 }

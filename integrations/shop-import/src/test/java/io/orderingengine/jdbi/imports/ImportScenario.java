@@ -101,6 +101,7 @@ record ImportScenario(List<String> lines) {
       case "ignore" -> shop.ignore(table(words[1]), words[2].split(" "));
       case "accept" -> shop.accept(words[1]);
       case "without" -> shop.without(table(words[1]));
+      case "stock" -> shop.stockTaken(StockTaken.valueOf(words[1]));
       case "decimals" -> shop.decimals(Integer.parseInt(words[1]));
       default ->
           words[1].equals("are")

@@ -1,5 +1,10 @@
 package io.orderingengine.jdbi.imports;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.spi.OrderingStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +23,16 @@ final class LampShopFixture {
       lines.add(statement + ";");
     }
     return new ImportScenario(lines).open();
+  }
+
+  /** Copies a shop, checks that its books add up, and returns an engine on the copy. */
+  static OrderingEngine imported(ShopImport shop) {
+    OrderingStore store = InMemoryStore.create();
+    shop.copyTo(store);
+    OrderingEngine engine = OrderingEngine.builder().manualMaintenance().store(store).build();
+    assertThat(engine.audit().drifts()).isEmpty();
+    ImportedShopAssertions.assertAddUp(engine);
+    return engine;
   }
 
   /** Performs a dry run, and returns the findings that block the copy. */

@@ -60,7 +60,11 @@ class ShopImportTest {
             .filter(problem -> problem.defaultHandling() != null)
             .map(ImportProblem::name)
             .toArray(String[]::new);
-    return ShopImport.from(old).decimals(2).means("COMPLETED", OrderStatus.PAID).accept(questions);
+    return ShopImport.from(old)
+        .decimals(2)
+        .stockTaken(StockTaken.AT_ORDER)
+        .means("COMPLETED", OrderStatus.PAID)
+        .accept(questions);
   }
 
   /** Creates a source shop with a wide range of data problems, none of which prevents a copy. */
@@ -79,6 +83,7 @@ class ShopImportTest {
   void dryRunReportsEveryNonBlockingProblem() throws Exception {
     createBrokenShop();
     run("UPDATE users SET name = CHAR(0) || name, created_at = '1066-10-14 09:00:00' WHERE id = 3");
+    run("UPDATE orders SET status = 'SHIPPED' WHERE id = 6");
     List<ImportFinding> all = new ArrayList<>();
     ImportReport report = importAcceptingDefaults().onFinding(all::add).check();
     assertThat(report.isReady()).isTrue();
@@ -86,7 +91,7 @@ class ShopImportTest {
     List<String> problems = all.stream().map(ImportFinding::problem).toList();
     assertThat(Arrays.stream(ImportProblem.values()).filter(problem -> !problem.isQuestion()))
         .filteredOn(
-            problem -> problem != ImportProblem.STOCK_SHORT) // requires the stockTaken() option
+            problem -> problem != ImportProblem.STOCK_SHORT) // requires AT_PAYMENT or AT_SHIPMENT
         .allSatisfy(problem -> assertThat(problems).contains(problem.of().text()));
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.imports;
 
+import static io.orderingengine.jdbi.imports.LampShopFixture.questions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceTask;
@@ -8,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.Table;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +26,8 @@ class StockTakenTest {
   private static ShopImport shopWithLamps(long stock) throws Exception {
     return LampShopFixture.with(
         "UPDATE product_details SET stock = " + stock + " WHERE id = 1",
-        "UPDATE orders SET status = 'PENDING' WHERE id = 2",
+        "ALTER TABLE orders ADD expires_at DATE",
+        "UPDATE orders SET status = 'PENDING', expires_at = '2025-04-10' WHERE id = 2",
         "DELETE FROM payment WHERE id = 2");
   }
 
@@ -46,20 +49,25 @@ class StockTakenTest {
   }
 
   @Test
-  void warningIsShownByDefaultWhenShopHasUnpaidOrders() throws Exception {
+  void unpaidOrderRaisesAQuestion() throws Exception {
     ShopImport shop = shopWithLamps(8);
-    assertThat(shop.check().toString().lines().limit(5))
-        .anyMatch(line -> line.matches("WARNING: .* 2 units .*"))
-        .anyMatch(line -> line.contains("stockTaken(StockTaken.AT_PAYMENT)"));
-    assertThat(lamps(shop)).extracting(StockLevel::available).containsExactly(8L, 9L);
+    assertThat(questions(shop))
+        .singleElement()
+        .asString()
+        .contains("order 2", "stockTaken(StockTaken.AT_ORDER)", "AT_PAYMENT", "AT_SHIPMENT");
+    assertThat(lamps(shop.stockTaken(StockTaken.AT_ORDER)))
+        .extracting(StockLevel::available)
+        .containsExactly(8L, 9L);
   }
 
   @Test
-  void warningIsOmittedIfAllOrdersArePaidOrStockTakenIsConfigured() throws Exception {
-    assertThat(LampShopFixture.with().check().toString()).doesNotContain("WARNING");
-    ShopImport shop = shopWithLamps(8).stockTaken(StockTaken.AT_ORDER);
-    assertThat(shop.check().toString()).doesNotContain("WARNING");
-    assertThat(lamps(shop)).extracting(StockLevel::available).containsExactly(8L, 9L);
+  void availableStockAnswersTheQuestionWhereItHasAValue() throws Exception {
+    String select = "SELECT t.*, %s AS available_stock FROM product_details t";
+    ShopImport shop = shopWithLamps(8);
+    assertThat(questions(shop.select(Table.PRODUCT_OPTIONS, select.formatted("stock - 1"))))
+        .isEmpty();
+    assertThat(questions(shop.select(Table.PRODUCT_OPTIONS, select.formatted("NULLIF(stock, 8)"))))
+        .hasSize(1);
   }
 
   @Test
@@ -67,6 +75,21 @@ class StockTakenTest {
     assertThat(lamps(shopWithLamps(8).stockTaken(StockTaken.AT_PAYMENT)))
         .extracting(StockLevel::available)
         .containsExactly(7L, 8L);
+  }
+
+  @Test
+  void unitsOfAShippedInvoiceAreSubtractedOnlyIfSourceShopWaitsForThePayment() throws Exception {
+    ShopImport shop =
+        LampShopFixture.with(
+            "UPDATE orders SET status = 'SHIPPED' WHERE id = 2",
+            "UPDATE payment SET status = 'WAITING' WHERE id = 2");
+    assertThat(questions(shop)).singleElement().asString().contains("stockTaken");
+    try (var engine = LampShopFixture.imported(shop.stockTaken(StockTaken.AT_PAYMENT))) {
+      assertThat(engine.catalog().stockLevel(LAMP)).contains(new StockLevel(LAMP, 9, 2, 7, 0));
+    }
+    try (var engine = LampShopFixture.imported(shop.stockTaken(StockTaken.AT_SHIPMENT))) {
+      assertThat(engine.catalog().stockLevel(LAMP)).contains(new StockLevel(LAMP, 8, 2, 6, 0));
+    }
   }
 
   @Test
@@ -78,7 +101,7 @@ class StockTakenTest {
   @Test
   void negativeStockIsAShortageThatADeliveryCoversFirst() throws Exception {
     OrderingStore store = InMemoryStore.create();
-    shopWithLamps(-3).copyTo(store);
+    shopWithLamps(-3).stockTaken(StockTaken.AT_ORDER).copyTo(store);
     try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
       assertThat(engine.orders().missingUnits(LAMP).values()).containsExactlyInAnyOrder(1L, 2L);
 
