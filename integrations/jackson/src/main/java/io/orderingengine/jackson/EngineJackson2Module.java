@@ -1,8 +1,8 @@
 package io.orderingengine.jackson;
 
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.orderingengine.jackson.internal.Jackson2Modifier;
 import io.orderingengine.jackson.internal.JacksonMixIns;
-import io.orderingengine.jackson.internal.StoredJson2Modifier;
 
 /**
  * The {@linkplain io.orderingengine.jackson engine's JSON format} for Jackson 2. Thread-safe.
@@ -16,14 +16,14 @@ public final class EngineJackson2Module extends SimpleModule {
 
   /** Creates the module. */
   public EngineJackson2Module() {
-    setDeserializerModifier(new StoredJson2Modifier());
+    setDeserializerModifier(new Jackson2Modifier());
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
     JacksonMixIns.REJECTIONS.forEach(this::setMixInAnnotation);
   }
 
   private EngineJackson2Module(String name) {
     super(name); // Jackson keeps only one module per name
-    setDeserializerModifier(new StoredJson2Modifier());
+    setDeserializerModifier(new Jackson2Modifier());
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
     JacksonMixIns.DERIVED_FIELDS.forEach(this::setMixInAnnotation);
   }

@@ -1,7 +1,7 @@
 package io.orderingengine.jackson;
 
+import io.orderingengine.jackson.internal.Jackson3Modifier;
 import io.orderingengine.jackson.internal.JacksonMixIns;
-import io.orderingengine.jackson.internal.StoredJson3Modifier;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
@@ -16,14 +16,14 @@ public final class EngineJackson3Module extends SimpleModule {
 
   /** Creates the module. */
   public EngineJackson3Module() {
-    setDeserializerModifier(new StoredJson3Modifier());
+    setDeserializerModifier(new Jackson3Modifier());
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
     JacksonMixIns.REJECTIONS.forEach(this::setMixInAnnotation);
   }
 
   private EngineJackson3Module(String name) {
     super(name); // Jackson keeps only one module per name
-    setDeserializerModifier(new StoredJson3Modifier());
+    setDeserializerModifier(new Jackson3Modifier());
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
     JacksonMixIns.DERIVED_FIELDS.forEach(this::setMixInAnnotation);
   }

@@ -1,8 +1,8 @@
 package io.orderingengine.spring;
 
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.orderingengine.jackson.internal.Jackson2Modifier;
 import io.orderingengine.jackson.internal.JacksonMixIns;
-import io.orderingengine.jackson.internal.StoredJson2Modifier;
 
 /**
  * A Jackson 2 module that defines the JSON format of the engine's types. Jackson's module discovery
@@ -21,7 +21,7 @@ public final class OrderingJackson2Module extends SimpleModule {
 
   /** Creates the module. */
   public OrderingJackson2Module() {
-    setDeserializerModifier(new StoredJson2Modifier());
+    setDeserializerModifier(new Jackson2Modifier());
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
   }
 }

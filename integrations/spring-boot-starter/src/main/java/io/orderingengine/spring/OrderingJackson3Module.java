@@ -1,7 +1,7 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.jackson.internal.Jackson3Modifier;
 import io.orderingengine.jackson.internal.JacksonMixIns;
-import io.orderingengine.jackson.internal.StoredJson3Modifier;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
@@ -13,7 +13,7 @@ public final class OrderingJackson3Module extends SimpleModule {
 
   /** Creates the module. */
   public OrderingJackson3Module() {
-    setDeserializerModifier(new StoredJson3Modifier());
+    setDeserializerModifier(new Jackson3Modifier());
     JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
   }
 }

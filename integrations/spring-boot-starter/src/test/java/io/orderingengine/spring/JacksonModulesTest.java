@@ -158,6 +158,19 @@ final class JacksonModulesTest {
     }
   }
 
+  record OwnItem(long quantity) {}
+
+  @Test
+  void onlyTheEnginesTypesRefuseFractions() throws Exception {
+    for (Mapper mapper : WITH_FOUND_MODULES) {
+      assertThatThrownBy(() -> mapper.read("{\"optionId\":7,\"quantity\":2.9}", CheckoutItem.class))
+          .hasMessageContaining("quantity must be a whole number");
+      assertThatThrownBy(() -> mapper.read("{\"amount\":19.99}", Money.class))
+          .hasMessageContaining("amount must be a whole number");
+      assertThat(mapper.read("{\"quantity\":2.9}", OwnItem.class)).isEqualTo(new OwnItem(2));
+    }
+  }
+
   @Test
   void jackson2CannotReadMoneyWithoutModule() throws Exception {
     String json = new ObjectMapper().writeValueAsString(Money.of(7));

@@ -165,7 +165,9 @@ public final class JacksonMixIns {
   @JsonIgnoreProperties({"positive", "negative"})
   private abstract static class MoneyMixIn {
     @JsonCreator(mode = PROPERTIES)
-    MoneyMixIn(@JsonProperty("amount") long amount) {}
+    MoneyMixIn(
+        @JsonProperty(value = "amount", required = true) @JsonSetter(nulls = Nulls.FAIL)
+            long amount) {}
 
     @JsonValue
     abstract long amount();
