@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.checkout.SessionCreateParams;
+import io.orderingengine.order.Order;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +47,14 @@ record PaymentParams(
           "return_url",
           "use_stripe_sdk");
 
-  static PaymentParams of(PaymentIntentCreateParams params) {
-    Map<String, Object> create = new HashMap<>(params.toMap());
+  /** The parameters with which an application chooses payment methods. */
+  private static final Pattern METHOD_CHOICE =
+      Pattern.compile(
+          "((allowed_|excluded_)?payment_method_types|payment_method_configuration"
+              + "|automatic_payment_methods)(\\[.*)?");
+
+  static PaymentParams of(PaymentIntentCreateParams params, Order order) {
+    Map<String, Object> create = withDefaultMethods(params.toMap(), order);
     if (!Boolean.TRUE.equals(create.remove("confirm"))) {
       return of(false, create, null);
     }
@@ -61,8 +69,11 @@ record PaymentParams(
    * metadata is added to both the session and its PaymentIntent.
    */
   static PaymentParams of(
-      SessionCreateParams params, Map<String, Object> price, Map<String, String> metadata) {
-    Map<String, Object> create = new HashMap<>(params.toMap());
+      SessionCreateParams params,
+      Order order,
+      Map<String, Object> price,
+      Map<String, String> metadata) {
+    Map<String, Object> create = withDefaultMethods(params.toMap(), order);
     SessionTotal.fix(create);
     create.put("mode", "payment");
     create.put("line_items", List.of(Map.of("quantity", 1, "price_data", price)));
@@ -78,6 +89,19 @@ record PaymentParams(
     String fingerprint = UUID.nameUUIDFromBytes(canonical(create).getBytes(UTF_8)).toString();
     addMetadata(create, Map.of(FINGERPRINT, fingerprint));
     return new PaymentParams(isSession, create, fingerprint, confirm);
+  }
+
+  /**
+   * Limits a top-up to cards, unless the application has chosen its methods. A customer can reclaim
+   * a bank debit without a reason, even after the shop has paid the money out to her.
+   */
+  private static Map<String, Object> withDefaultMethods(Map<String, Object> given, Order order) {
+    Map<String, Object> params = new HashMap<>(given);
+    if (order.topsUpBalance()
+        && given.keySet().stream().noneMatch(METHOD_CHOICE.asMatchPredicate())) {
+      params.put("payment_method_types", List.of("card"));
+    }
+    return params;
   }
 
   private static void addMetadata(Map<String, Object> params, Map<String, String> more) {

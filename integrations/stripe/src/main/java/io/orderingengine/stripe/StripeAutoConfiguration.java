@@ -125,7 +125,7 @@ final class StripeAutoConfiguration {
     @Override
     public boolean preHandle(
         HttpServletRequest request, HttpServletResponse response, Object handler) {
-      WebhookFilter.endpointReached(request);
+      WebhookFilter.endpointReached(request, response);
       return true;
     }
   }

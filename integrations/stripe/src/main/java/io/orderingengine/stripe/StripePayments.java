@@ -91,7 +91,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
    * Returns a URL like {@link #checkoutUrl(OrderId, String)}, with additional parameters.
    *
    * @param options sets additional parameters, such as the cancel URL. The mode and the line items
-   *     cannot be overridden
+   *     cannot be overridden. A top-up takes only cards, unless the options choose payment methods
    * @throws IllegalArgumentException if the options would change the total, as automatic tax, a
    *     paid shipping rate and promotion codes do
    */
@@ -103,7 +103,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     return payments
         .start(
             orderId,
-            order -> PaymentParams.of(builder.build(), price(order), webhook.metadata(order)))
+            order ->
+                PaymentParams.of(builder.build(), order, price(order), webhook.metadata(order)))
         .filter(payment -> payment.state() == PaymentSnapshot.State.PAYABLE)
         .map(payment -> Objects.requireNonNull(payment.session()))
         .map(
@@ -140,7 +141,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
    *
    * @param options sets additional parameters, such as the email address for the receipt. The
    *     amount and the currency cannot be overridden. With {@code setConfirm(true)}, each call is
-   *     an attempt to pay the same PaymentIntent
+   *     an attempt to pay the same PaymentIntent. A top-up takes only cards, unless the options
+   *     choose payment methods
    */
   public Optional<PaymentIntent> createPaymentIntent(
       OrderId orderId, Consumer<PaymentIntentCreateParams.Builder> options) throws StripeException {
@@ -153,7 +155,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
 
   private PaymentParams params(PaymentIntentCreateParams.Builder builder, Order order) {
     builder.setAmount(currency.toStripe(order.toPay())).setCurrency(currency.code());
-    return PaymentParams.of(builder.putAllMetadata(webhook.metadata(order)).build());
+    return PaymentParams.of(builder.putAllMetadata(webhook.metadata(order)).build(), order);
   }
 
   /**

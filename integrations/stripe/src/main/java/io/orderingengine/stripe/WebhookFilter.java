@@ -3,6 +3,7 @@ package io.orderingengine.stripe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orderingengine.support.ThrottledLogger;
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ReadListener;
@@ -13,7 +14,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,7 +23,9 @@ import java.util.function.Supplier;
 
 /**
  * The servlet filter that serves the webhook endpoint. If the application has its own endpoint at
- * the same path, the filter handles the event first and then forwards the request. Thread-safe.
+ * the same path, the filter handles the event first and then forwards the request. Stripe gets no
+ * acknowledgement until the request has reached that endpoint, and so sends a blocked event again.
+ * Thread-safe.
  */
 record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndpoint)
     implements Filter {
@@ -46,15 +48,26 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
     if (status == 200 && hasOwnEndpoint.getAsBoolean()) {
       var forwarded = new BufferedRequest(http, body);
       request.setAttribute(FORWARDED, forwarded);
-      chain.doFilter(
-          forwarded, new AcknowledgingResponse((HttpServletResponse) response, forwarded));
+      // A login page or an interceptor can end the request without setting a status.
+      ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+      chain.doFilter(forwarded, response);
+      if (!forwarded.hasReachedEndpoint) {
+        BLOCKED.warnOrDebug(
+            "an event did not reach your own Stripe webhook endpoint, so Stripe will send it again:"
+                + " permit the path in Spring Security, and exempt it from CSRF protection");
+      }
     }
   }
 
-  /** Records that a request has passed all filters and interceptors. */
-  static void endpointReached(HttpServletRequest request) {
-    if (request.getAttribute(FORWARDED) instanceof BufferedRequest forwarded) {
+  /**
+   * Records that a request has passed all filters and interceptors. The status is then 200, unless
+   * the endpoint sets another. Does nothing for other requests, or for a forward to another page.
+   */
+  static void endpointReached(HttpServletRequest request, HttpServletResponse response) {
+    if (request.getDispatcherType() == DispatcherType.REQUEST
+        && request.getAttribute(FORWARDED) instanceof BufferedRequest forwarded) {
       forwarded.hasReachedEndpoint = true;
+      response.setStatus(HttpServletResponse.SC_OK);
     }
   }
 
@@ -63,8 +76,7 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
    * handler sets another. Does nothing for other requests.
    */
   static void endpointFailed(HttpServletRequest request, HttpServletResponse response) {
-    if (request.getAttribute(FORWARDED) instanceof BufferedRequest forwarded) {
-      forwarded.hasReachedEndpoint = true;
+    if (request.getAttribute(FORWARDED) != null) {
       response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
     }
   }
@@ -112,57 +124,6 @@ record WebhookFilter(Supplier<StripePayments> stripe, BooleanSupplier hasOwnEndp
           throw new IllegalStateException("the webhook's body supports only blocking reads");
         }
       };
-    }
-  }
-
-  /**
-   * A response wrapper that keeps the HTTP status at 200 even if the application's security filters
-   * reject the forwarded request. The endpoint's own status always reaches Stripe.
-   */
-  private static final class AcknowledgingResponse extends HttpServletResponseWrapper {
-    private final BufferedRequest request;
-
-    AcknowledgingResponse(HttpServletResponse response, BufferedRequest request) {
-      super(response);
-      this.request = request;
-    }
-
-    @Override
-    public void setStatus(int status) {
-      if (passes(status)) {
-        super.setStatus(status);
-      }
-    }
-
-    @Override
-    public void sendError(int status) throws IOException {
-      if (passes(status)) {
-        super.sendError(status);
-      }
-    }
-
-    @Override
-    public void sendError(int status, String message) throws IOException {
-      if (passes(status)) {
-        super.sendError(status, message);
-      }
-    }
-
-    @Override
-    public void sendRedirect(String location) {
-      setStatus(SC_FOUND);
-    }
-
-    private boolean passes(int status) {
-      if (request.hasReachedEndpoint
-          || (status != SC_UNAUTHORIZED && status != SC_FORBIDDEN && status != SC_FOUND)) {
-        return true;
-      }
-      BLOCKED.warnOrDebug(
-          "your own Stripe webhook endpoint missed an event (status "
-              + status
-              + "): permit its path in Spring Security, and exempt it from CSRF protection");
-      return false;
     }
   }
 }

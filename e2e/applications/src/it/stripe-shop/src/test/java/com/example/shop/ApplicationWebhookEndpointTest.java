@@ -72,6 +72,28 @@ final class ApplicationWebhookEndpointTest {
       return ResponseEntity.status(body.contains("invoice.voided") ? 500 : status).build();
     }
 
+    @PostMapping(path = "/stripe/webhook", params = "void")
+    public void webhookWithoutStatus(@RequestBody String body) {
+      RECEIVED.add(body);
+    }
+
+    @PostMapping("/sign-in")
+    public String signIn() {
+      return "Please sign in";
+    }
+
+    /** With the query string {@code page}, shows a login page instead of redirecting to it. */
+    @Bean
+    Filter loginPage() {
+      return (request, response, chain) -> {
+        if ("page".equals(((HttpServletRequest) request).getQueryString())) {
+          request.getRequestDispatcher("/sign-in").forward(request, response);
+        } else {
+          chain.doFilter(request, response);
+        }
+      };
+    }
+
     /** With the query string {@code cached}, reads the body first, as a logging filter does. */
     @Bean
     Filter bodyCache() {
@@ -152,7 +174,8 @@ final class ApplicationWebhookEndpointTest {
   }
 
   /**
-   * Configures Spring MVC itself, with an interceptor that refuses the query string {@code deny}.
+   * Configures Spring MVC itself, with an interceptor that refuses the query string {@code deny},
+   * and sets no status for {@code drop}.
    */
   @Profile("subscriptions")
   @Configuration
@@ -169,7 +192,7 @@ final class ApplicationWebhookEndpointTest {
         response.setStatus(403);
         return false;
       }
-      return true;
+      return !"drop".equals(request.getQueryString());
     }
   }
 
@@ -241,7 +264,8 @@ final class ApplicationWebhookEndpointTest {
 
       assertThat(send("", refused, MockStripe.SECRET)).isEqualTo(403);
       assertThat(send("?cached", refused, MockStripe.SECRET)).isEqualTo(403);
-      assertThat(send("?deny", refused, MockStripe.SECRET)).isEqualTo(200);
+      assertThat(send("?deny", refused, MockStripe.SECRET)).isEqualTo(403);
+      assertThat(send("?drop", refused, MockStripe.SECRET)).isEqualTo(503);
     } finally {
       context = usual;
     }
@@ -254,10 +278,20 @@ final class ApplicationWebhookEndpointTest {
   }
 
   @Test
-  void eventIsAcknowledgedWhenSecurityBlocksApplicationEndpoint() throws Exception {
-    assertThat(send("?csrf", INVOICE, MockStripe.SECRET)).isEqualTo(200);
-    assertThat(send("?login", INVOICE, MockStripe.SECRET)).isEqualTo(200);
+  void stripeMustSendAgainWhatSecurityBlocks() throws Exception {
+    assertThat(send("?csrf", INVOICE, MockStripe.SECRET)).isIn(302, 403);
+    assertThat(send("?login", INVOICE, MockStripe.SECRET)).isEqualTo(302);
+    assertThat(send("?page", INVOICE, MockStripe.SECRET)).isEqualTo(503);
     assertThat(RECEIVED).isEmpty();
+
+    assertThat(send("", INVOICE, MockStripe.SECRET)).isEqualTo(204);
+    assertThat(RECEIVED).containsExactly(INVOICE);
+  }
+
+  @Test
+  void endpointThatSetsNoStatusAcknowledgesTheEvent() throws Exception {
+    assertThat(send("?void", INVOICE, MockStripe.SECRET)).isEqualTo(200);
+    assertThat(RECEIVED).containsExactly(INVOICE);
   }
 
   private static int send(String query, String body, String secret) throws Exception {

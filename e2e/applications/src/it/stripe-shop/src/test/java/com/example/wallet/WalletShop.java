@@ -1,7 +1,5 @@
 package com.example.wallet;
 
-import static com.stripe.param.checkout.SessionCreateParams.PaymentMethodType.CARD;
-
 import com.stripe.exception.StripeException;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
@@ -9,7 +7,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.stripe.StripePayments;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.transaction.annotation.Transactional;
@@ -35,9 +32,7 @@ class WalletShop {
       // tag::placeTopUp[]
       Order topUp = engine.balances().placeTopUp(userId, amount, requestId).orElseThrow();
       String walletPage = "https://shop.example/wallet";
-      Optional<String> page =
-          stripe.checkoutUrl(topUp.id(), walletPage, session -> session.addPaymentMethodType(CARD));
-      return new RedirectView(page.orElse(walletPage));
+      return new RedirectView(stripe.checkoutUrl(topUp.id(), walletPage).orElse(walletPage));
       // end::placeTopUp[]
     }
 

@@ -1,0 +1,70 @@
+package io.orderingengine.stripe;
+
+import static com.stripe.param.checkout.SessionCreateParams.PaymentMethodType.CARD;
+import static com.stripe.param.checkout.SessionCreateParams.PaymentMethodType.IDEAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orderingengine.order.OrderId;
+import io.orderingengine.value.Money;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that a top-up takes only cards, unless the application chooses its payment methods. */
+final class TopUpPaymentMethodsTest extends StripeFixture {
+  private static final String WALLET = "https://shop.example/wallet";
+  private static final String FIRST_TYPE = "payment_method_types[0]";
+
+  private final OrderId topUp =
+      engine.balances().placeTopUp(current().userId(), Money.of(5_000), "k").orElseThrow().id();
+
+  private List<Object> sessionTypes() {
+    return account.all("checkout.session", FIRST_TYPE);
+  }
+
+  @Test
+  void checkoutOffersOnlyCardsForATopUp() throws Exception {
+    String page = stripe.checkoutUrl(topUp, WALLET).orElseThrow();
+
+    assertThat(sessionTypes()).containsExactly("card");
+    assertThat(stripe.checkoutUrl(topUp, WALLET, more -> more.addPaymentMethodType(CARD)))
+        .contains(page);
+  }
+
+  @Test
+  void paymentIntentTakesOnlyCardsForATopUp() throws Exception {
+    stripe.createPaymentIntent(topUp, more -> more.setDescription("Wallet")).orElseThrow();
+
+    assertThat(account.all("payment_intent", FIRST_TYPE)).containsExactly("card");
+  }
+
+  @Test
+  void purchaseKeepsTheMethodsOfTheAccount() throws Exception {
+    stripe.checkoutUrl(order, WALLET).orElseThrow();
+    stripe.createPaymentIntent(order).orElseThrow();
+
+    assertThat(sessionTypes()).containsOnlyNulls();
+    assertThat(account.all("payment_intent", FIRST_TYPE)).containsOnlyNulls();
+  }
+
+  @Test
+  void applicationCanNameOtherMethods() throws Exception {
+    stripe.checkoutUrl(topUp, WALLET, more -> more.addPaymentMethodType(IDEAL)).orElseThrow();
+
+    assertThat(sessionTypes()).containsExactly("ideal");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "payment_method_configuration, pmc_1",
+    "automatic_payment_methods[enabled], true",
+    "allowed_payment_method_types[0], ideal",
+    "excluded_payment_method_types[0], sepa_debit"
+  })
+  void otherWaysToChooseMethodsAreLeftAlone(String name, String value) throws Exception {
+    stripe.createPaymentIntent(topUp, more -> more.putExtraParam(name, value)).orElseThrow();
+
+    assertThat(account.all("payment_intent", FIRST_TYPE)).containsOnlyNulls();
+  }
+}
