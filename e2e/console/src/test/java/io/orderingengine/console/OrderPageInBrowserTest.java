@@ -275,6 +275,26 @@ final class OrderPageInBrowserTest {
   }
 
   @Test
+  void arabicPagesAreMirrored() throws IOException {
+    OrderId id = exchangedAndCredited();
+    visit.emulateLanguage("ar");
+    for (int width : List.of(375, 1_280)) {
+      visit.emulateScreen(width, "light");
+      for (String page : List.of("reports", "packing-slips", "orders")) {
+        open(page, "table");
+        visit.screenshotOfPage("arabic-%s-%s".formatted(page, width));
+        assertThat(visit.evaluate("document.documentElement.scrollWidth <= " + width)).isTrue();
+      }
+      open(id);
+      visit.screenshotOfPage("arabic-order-" + width);
+    }
+
+    assertThat(visit.find(".items").getRect().getX())
+        .isGreaterThan(visit.find(".timeline").getRect().getX());
+    assertThat(visit.find(".timeline li").getCssValue("border-right-width")).isEqualTo("2px");
+  }
+
+  @Test
   void reportOfAMillionDollarsShowsEveryColumnOnALaptop() throws IOException {
     NewProduct piano = NewProduct.named("Piano", Money.of(5_000_000), 99);
     ProductOptionId option = engine.catalog().add(piano).orElseThrow().onlyOption().id();

@@ -46,10 +46,7 @@ final class RecordLabelInBrowserTest {
     visit =
         new ConsoleVisit(
             "/ordering-engine",
-            List.of(
-                "--spring.datasource.url=jdbc:h2:mem:label",
-                "--ordering-engine.jobs=false",
-                "--ordering-engine.console-hidden-actions=store-credit"));
+            List.of("--spring.datasource.url=jdbc:h2:mem:label", "--ordering-engine.jobs=false"));
     engine = visit.engine();
   }
 

@@ -42,7 +42,10 @@ final class RefundFormInBrowserTest {
   void start() {
     visit =
         new ConsoleVisit(
-            "/ordering-engine/actions", List.of("--spring.datasource.url=jdbc:h2:mem:refunds"));
+            "/ordering-engine/actions",
+            List.of(
+                "--spring.datasource.url=jdbc:h2:mem:refunds",
+                "--ordering-engine.console-credit-limit=5000"));
     engine = visit.engine();
   }
 

@@ -24,13 +24,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param consoleTimeZone The time zone in which the shop's days begin, such as Asia/Seoul. Defaults
  *     to the JVM's time zone.
  * @param consoleCreditLimit The most credit that an operator may add or take back in one action, in
- *     the currency's smallest unit. Zero turns both actions off.
+ *     the currency's smallest unit. Zero turns both actions off, and refunds as store credit too.
  * @param consoleHiddenActions The codes of the actions that the console neither offers nor accepts,
  *     such as exchange.
  * @param consoleWaiveLimit The most that operators may waive of one order, in the currency's
  *     smallest unit. Zero turns the action off. If not set, there is no limit.
- * @param consoleAddressKeys The metadata keys that a packing slip prints as the address, in the
- *     sequence of its lines. If not set, a slip prints all metadata.
+ * @param consoleAddressKeys The metadata keys that packing slips and the order export show as the
+ *     address, in the sequence of its lines.
  */
 @ConfigurationProperties("ordering-engine")
 record ConsoleProperties(
@@ -43,7 +43,7 @@ record ConsoleProperties(
     @DefaultValue("0") long consoleCreditLimit,
     @DefaultValue Set<String> consoleHiddenActions,
     @Nullable Long consoleWaiveLimit,
-    @DefaultValue List<String> consoleAddressKeys) {
+    @DefaultValue("address") List<String> consoleAddressKeys) {
   private static final int LAST_HOUR = 23;
 
   /**

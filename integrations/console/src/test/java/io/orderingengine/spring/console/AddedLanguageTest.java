@@ -1,6 +1,7 @@
 package io.orderingengine.spring.console;
 
 import static io.orderingengine.spring.console.ConsoleFixture.textOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.memory.InMemoryStore;
@@ -10,17 +11,23 @@ import io.orderingengine.spring.console.internal.text.Languages;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
 
-/** Tests the partial German translation in this module's test resources. */
+/** Tests the partial translations in this module's test resources. */
 final class AddedLanguageTest {
   private final ConsoleFixture shop =
       new ConsoleFixture(InMemoryStore.create(), new MoneyFormat(Currency.getInstance("EUR")));
@@ -82,20 +89,83 @@ final class AddedLanguageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8, false",
-    "UTF-8, true",
-    "UTF-16LE, true",
-    "UTF-16BE, true",
-    "windows-1252, false"
-  })
-  void fileIsReadAsEditorsSaveIt(String encoding, boolean hasMark) {
-    byte[] bytes =
-        ((hasMark ? "\ufeff" : "") + "BACK = Zurück €\r\n").getBytes(Charset.forName(encoding));
+  @ValueSource(strings = {"", "\ufeff"})
+  void fileIsReadAsUtf8(String byteOrderMark) {
+    byte[] bytes = (byteOrderMark + "BACK = Zurück €\r\n").getBytes(UTF_8);
 
     var languages = new Languages(List.of(file("de", bytes), file("de_CH", new byte[0])));
 
     assertThat(languages.text("BACK", Locale.forLanguageTag("de-CH"))).isEqualTo("Zurück €");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"windows-1250", "ISO-8859-2", "UTF-16"})
+  void fileInAnotherEncodingIsNamedAndLeftOut(String encoding) {
+    Resource polish = file("pl", "BACK = Zamówień ilość".getBytes(Charset.forName(encoding)));
+    var log = new ByteArrayOutputStream();
+    var handler = new StreamHandler(log, new SimpleFormatter());
+    Logger logger = Logger.getLogger("io.orderingengine.console");
+    logger.addHandler(handler);
+    try {
+      assertThat(new Languages(List.of(polish)).choose(Locale.LanguageRange.parse("pl")))
+          .isEqualTo(Locale.ENGLISH);
+    } finally {
+      logger.removeHandler(handler);
+      handler.close();
+    }
+    assertThat(log.toString(UTF_8)).contains("messages_pl.properties", "save it as UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "zh_Hans zh_Hant|zh-TW,zh;q=0.9|zh_Hant",
+        "zh_Hans zh_Hant|zh-HK|zh_Hant",
+        "zh_Hant zh_Hans|zh-CN,zh;q=0.9|zh_Hans",
+        "zh zh_TW|zh-Hant|zh_TW",
+        "zh_CN zh_TW|zh-HK,zh;q=0.9|zh_TW",
+        "zh_Hans|zh-TW,zh;q=0.9,en;q=0.8|Back",
+        "zh_Hans|zh|zh_Hans",
+        "pt_BR|pt-PT,pt;q=0.9,en;q=0.8|pt_BR",
+        "no|nb-NO|no",
+        "de|*|Back"
+      })
+  void browserGetsItsLanguageInItsScript(String names, String wishes, String chosen) {
+    var languages =
+        new Languages(
+            Stream.of(names.split(" "))
+                .map(name -> file(name, ("BACK = " + name).getBytes(UTF_8)))
+                .toList());
+
+    assertThat(languages.text("BACK", languages.choose(Locale.LanguageRange.parse(wishes))))
+        .isEqualTo(chosen);
+  }
+
+  @Test
+  void missingTextOfARegionComesFromItsScript() {
+    var languages =
+        new Languages(
+            List.of(
+                file("zh", "BACK = 后退".getBytes(UTF_8)),
+                file("zh_Hant", "BACK = 後退".getBytes(UTF_8)),
+                file("zh_TW", new byte[0])));
+
+    assertThat(languages.text("BACK", Locale.TAIWAN)).isEqualTo("後退");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ar-EG, true", "de, false", "ko, false", "he, false"})
+  void pageHasTheDirectionOfTheLanguageThatItShows(String wish, boolean isRightToLeft) {
+    shop.language = wish;
+
+    assertThat(shop.loadedPage("orders").contains("dir=\"rtl\"")).isEqualTo(isRightToLeft);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"he", "fa", "ur-PK", "ps", "pa-Arab"})
+  void otherLanguagesAreWrittenFromRightToLeftToo(String language) {
+    assertThat(Languages.isRightToLeft(Locale.forLanguageTag(language))).isTrue();
   }
 
   @Test
@@ -112,6 +182,11 @@ final class AddedLanguageTest {
       @Override
       public String getFilename() {
         return "messages_" + language + ".properties";
+      }
+
+      @Override
+      public String getDescription() {
+        return "file [" + getFilename() + "]";
       }
     };
   }

@@ -14,6 +14,8 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the console of a shop without prepaid balances neither shows nor fills one. */
 final class CardShopTest {
@@ -22,14 +24,15 @@ final class CardShopTest {
   private final UserId guest = shop.customer("Guest", 0);
   private final Order order = shop.payByCard(Checkout.by(guest).item(shop.mug(37_90), 1), "pi_1");
 
-  private ConsoleFixture withoutCredit() {
+  private ConsoleFixture withHiddenCredit() {
     return ConsoleFixture.withRules(
         store, new ActionRules(Money.of(100), null, Set.of("store-credit"), List.of()));
   }
 
-  @Test
-  void hiddenStoreCreditIsNeitherOfferedNorGranted() throws Exception {
-    ConsoleFixture cards = withoutCredit();
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void storeCreditIsNeitherOfferedNorGrantedByDefaultOrIfHidden(boolean isHidden) throws Exception {
+    ConsoleFixture cards = isHidden ? withHiddenCredit() : shop;
     shop.engine.orders().refund(order.id(), Money.of(1)).orElseThrow();
     var unused =
         shop.sendRefunds(
@@ -47,21 +50,28 @@ final class CardShopTest {
                 + shop.engine.payments().pendingRefunds(order.id()).get(0).id()
                 + ofOrder,
             "add-credit&amount=1&note=x&id=" + guest)) {
-      assertThat(cards.send(post("/ordering-engine/act?do=" + action)).getStatus())
+      var response = cards.send(post("/ordering-engine/act?do=" + action));
+      assertThat(response.getStatus()).as(action).isEqualTo(400);
+      assertThat(response.getContentAsString())
           .as(action)
-          .isEqualTo(400);
+          .contains(isHidden ? "has turned off" : "console-credit-limit");
     }
 
     assertThat(shop.engine.balances().find(guest).orElseThrow().amount()).isEqualTo(Money.ZERO);
     assertThat(cards.orderPage(order.id())).contains("try-again").doesNotContain("credit-refund");
-    assertThat(cards.loadedPage("act?do=cancel&id=" + order.id())).doesNotContain("refundTo");
+    assertThat(cards.loadedPage("repayments")).doesNotContain("credit-refund");
+    for (String form : List.of("cancel", "refund", "refund-items")) {
+      assertThat(cards.loadedPage("act?do=" + form + "&id=" + order.id()))
+          .doesNotContain("refundTo");
+    }
     assertThat(cards.loadedPage("find?of=customer&q=" + guest)).doesNotContain("add-credit");
   }
 
-  @Test
-  void earlierCreditCanStillGoBackToTheCard() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void earlierCreditCanStillGoBackToTheCard(boolean isHidden) throws Exception {
     shop.engine.orders().asStoreCredit().cancel(order.id()).orElseThrow();
-    ConsoleFixture cards = withoutCredit();
+    ConsoleFixture cards = isHidden ? withHiddenCredit() : shop;
 
     cards.reviewAndSubmit(cards.loadedPage("act?do=refund-store-credit&id=" + order.id()));
 
@@ -83,5 +93,19 @@ final class CardShopTest {
         .doesNotContain("Top-up", "Balance");
     assertThat(shop.text("reports")).contains("$37.90").doesNotContain("|Balance|");
     assertThat(shop.page("reports.csv")).contains("Sales (Balance)");
+  }
+
+  @Test
+  void storeCreditCanBeEnabledWithoutTheActionsThatCreateMoney() throws Exception {
+    var rules = new ActionRules(Money.of(1), null, Set.of("add-credit", "take-credit"), List.of());
+    ConsoleFixture credit = ConsoleFixture.withRules(store, rules);
+
+    credit.reviewAndSubmit(
+        credit.loadedPage("act?do=cancel&id=" + order.id()), "refundTo", "credit");
+
+    assertThat(shop.engine.balances().find(guest).orElseThrow().amount())
+        .isEqualTo(Money.of(37_90));
+    assertThat(credit.loadedPage("find?of=customer&q=" + guest))
+        .doesNotContain("add-credit", "take-credit");
   }
 }

@@ -18,11 +18,14 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.util.Currency;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +34,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a form moves only the money that it has shown. Amounts are in dollars. */
 final class MoneyFormsTest {
   private final InMemoryStore store = InMemoryStore.create();
-  private ConsoleFixture console = ConsoleFixture.inDollars(store);
+  private ConsoleFixture console =
+      new ConsoleFixture(
+          store,
+          new MoneyFormat(Currency.getInstance("USD")),
+          UnaryOperator.identity(),
+          new ActionRules(Money.of(1), null, Set.of(), List.of()));
   private final OrderingEngine engine = console.engine;
   private final UserId ada = console.customer("Ada", 0);
   private final Checkout cart = Checkout.by(ada).item(console.mug(62_500), 2);

@@ -105,7 +105,8 @@ final class OrderExportTest {
                 + "\"Paid in full (Asia/Seoul)\",\"Payment reference\",\"Email\"\r\n")
         .endsWith(",770,385,\"'=1 Main St, rear\",\"01234\",,385,\"2026-03-01 21:00:00\",,\r\n");
     assertThat(shop.page("orders.csv"))
-        .contains("\"Address and details\",", ",7.70,3.85,\"", "postcode: 01234");
+        .contains(",\"address\",", ",7.70,3.85,,")
+        .doesNotContain("rude");
   }
 
   @Test

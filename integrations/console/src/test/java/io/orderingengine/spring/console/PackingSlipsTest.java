@@ -81,11 +81,29 @@ final class PackingSlipsTest {
   }
 
   @Test
-  void withoutAddressKeysASlipHasAllMetadata() throws Exception {
-    partlyShipped();
+  void byDefaultSlipsAndTheExportHaveOnlyTheAddress() throws Exception {
+    orders.checkout(cart.metadata("address", "Ada\n1 High Street")).orElseThrow();
+    var defaults = new ConsoleFixture(store);
 
-    assertThat(new ConsoleFixture(store).text("packing-slips"))
-        .contains("|city|Leeds|", "console-address-keys");
+    assertThat(List.of(defaults.text("packing-slips"), defaults.page("orders.csv")))
+        .allSatisfy(
+            shown ->
+                assertThat(shown)
+                    .contains("1 High Street")
+                    .doesNotContain("risk", "high", "Leeds", "console-address-keys"));
+  }
+
+  @Test
+  void screenNamesTheOrdersWithoutAnAddress() throws Exception {
+    OrderId first = partlyShipped();
+    orders.checkout(cart.metadata("address", "1 High Street")).orElseThrow();
+    OrderId blank = orders.checkout(cart.metadata("address", " \n")).orElseThrow().id();
+
+    String page = new ConsoleFixture(store).page("packing-slips");
+
+    assertThat(textOf(page.substring(0, page.indexOf("class=\"slip\""))))
+        .contains("no address: " + first + ", " + blank + ".", "console-address-keys");
+    assertThat(page).contains("unprinted\">No address").doesNotContain("Leeds");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -65,7 +66,7 @@ final class SampledOrderFixture {
     CANCEL
   }
 
-  final ConsoleFixture shop = new ConsoleFixture();
+  final ConsoleFixture shop = ConsoleFixture.withCreditLimit(InMemoryStore.create(), 1);
   final List<String> log = new ArrayList<>();
   final OrderId id;
   private final Orders orders = shop.engine.orders();

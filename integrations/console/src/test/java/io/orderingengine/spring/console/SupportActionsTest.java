@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -66,7 +67,7 @@ final class SupportActionsTest {
 
   @Test
   void cancellationAsStoreCreditLeavesNoPendingRefund() throws Exception {
-    var cards = new ConsoleFixture();
+    var cards = ConsoleFixture.withCreditLimit(InMemoryStore.create(), 1);
     OrderId id =
         cards.payByCard(Checkout.by(cards.customer("Ada", 0)).item(cards.mug(50), 1), "card").id();
 

@@ -67,9 +67,6 @@ public record CreditActions(OrderingEngine engine) {
   }
 
   private PreparedAction prepare(PageContext context, ActionResultType type, Message hint) {
-    if (!context.rules().creditLimit().isPositive()) {
-      throw new InvalidInputException(context.translate(Message.CREDIT_OFF));
-    }
     User user = context.require(engine.users().find(UserId.of(context.id("id"))));
     var html = new LocalizedHtml(context);
     Html inputs =

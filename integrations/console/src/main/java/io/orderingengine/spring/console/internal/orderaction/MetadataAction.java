@@ -73,7 +73,7 @@ public record MetadataAction(OrderForm form) {
     return list(read());
   }
 
-  public static Html list(Map<String, String> metadata) {
+  private static Html list(Map<String, String> metadata) {
     return tag(
         "dl",
         Map.of("class", "metadata"),

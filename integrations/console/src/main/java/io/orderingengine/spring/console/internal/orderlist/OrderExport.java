@@ -66,8 +66,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
         .<Enum<?>>flatMap(List::stream)
         .map(column -> context.label(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
         .forEach(titles::add);
-    List<String> keys = context.rules().addressKeys();
-    titles.addAll(keys.isEmpty() ? List.of(context.translate(Message.METADATA)) : keys);
+    titles.addAll(context.rules().addressKeys());
     titles.add(context.translate(Message.NET_SALES_TAX));
     titles.add(context.label(OrderHistoryType.PAID) + " (" + zone + ")");
     titles.add(context.translate(Message.REFERENCE));
@@ -106,7 +105,8 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
                           waived.getOrDefault(id, Money.ZERO)),
                       charges.getOrDefault(id, Charges.ZERO));
               addTax(each, taxes.get(id), cells);
-              addAddress(metadata.getOrDefault(id, Map.of()), context.rules().addressKeys(), cells);
+              Map<String, String> details = metadata.getOrDefault(id, Map.of());
+              context.rules().addressKeys().forEach(key -> cells.add(details.get(key)));
               cells.add(netTax.get(id));
               cells.add(paidAt(each));
               cells.add(each.order().payment().reference());
@@ -141,19 +141,6 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
   private static boolean hasEndedUnpaid(OrderWithAccount listed) {
     return listed.order().status() == OrderStatus.CANCELLED
         && !listed.account().sales().isPositive();
-  }
-
-  /** Adds what a packing slip prints: the values of the address keys, or else all metadata. */
-  private static void addAddress(
-      Map<String, String> metadata, List<String> keys, List<@Nullable Object> cells) {
-    keys.forEach(key -> cells.add(metadata.get(key)));
-    if (keys.isEmpty()) {
-      cells.add(
-          metadata.entrySet().stream()
-              .map(entry -> entry.getKey() + ": " + entry.getValue())
-              .reduce((first, second) -> first + ", " + second)
-              .orElse(null));
-    }
   }
 
   private static List<@Nullable Object> row(

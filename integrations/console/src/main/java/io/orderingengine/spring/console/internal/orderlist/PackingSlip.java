@@ -11,6 +11,7 @@ import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
+import java.util.List;
 import java.util.Map;
 
 /** Renders one order's address, the amount to collect, and the units that are left to ship. */
@@ -39,18 +40,22 @@ record PackingSlip(
         items(title));
   }
 
+  private List<String> addressLines() {
+    return MetadataAction.address(metadata, context).values().stream()
+        .filter(line -> !line.isBlank())
+        .toList();
+  }
+
+  boolean lacksAddress() {
+    return addressLines().isEmpty();
+  }
+
   private Html address() {
-    boolean isConfigured = !context.rules().addressKeys().isEmpty();
-    Map<String, String> address =
-        isConfigured ? MetadataAction.address(metadata, context) : metadata;
-    if (address.isEmpty()) {
-      return Html.note("notice", context.translate(Message.NO_ADDRESS));
-    }
-    return tag(
-        "address",
-        isConfigured
-            ? address.values().stream().map(line -> tag("div", OWN_DIRECTION, line)).toList()
-            : MetadataAction.list(address));
+    return lacksAddress()
+        ? Html.note("notice unprinted", context.translate(Message.NO_ADDRESS))
+        : tag(
+            "address",
+            addressLines().stream().map(line -> tag("div", OWN_DIRECTION, line)).toList());
   }
 
   /** Returns the items. Their header names the order, and is repeated on each further sheet. */

@@ -26,6 +26,8 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Renders the orders to ship for printing, oldest first, with one packing slip per sheet. */
 public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
@@ -53,20 +55,22 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
     Map<OrderId, Map<String, String>> metadata =
         engine.orders().metadata(found.orders().stream().map(Order::id).toList());
     Map<ProductOptionId, ProductOption> options = options(found.orders());
-    return tag(
-        "div",
-        instructions(found, new LocalizedHtml(context)),
+    List<PackingSlip> slips =
         found.orders().stream()
             .map(
                 order ->
                     new PackingSlip(
-                            order, metadata.getOrDefault(order.id(), Map.of()), options, context)
-                        .render())
-            .toList());
+                        order, metadata.getOrDefault(order.id(), Map.of()), options, context))
+            .toList();
+    return tag(
+        "div",
+        instructions(found, slips, new LocalizedHtml(context)),
+        slips.stream().map(PackingSlip::render).toList());
   }
 
   /** Renders the part that is only on the screen. */
-  private static Html instructions(OrderSearchResult found, LocalizedHtml html) {
+  private static Html instructions(
+      OrderSearchResult found, List<PackingSlip> slips, LocalizedHtml html) {
     PageContext context = html.context();
     Map<String, String> filter = context.parameters(OrderListFilter.FIELDS);
     PageRequest next = found.next();
@@ -75,7 +79,7 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
         Map.of("class", "unprinted"),
         tag("h2", context.translate(Message.SLIP_COUNT, found.orders().size())),
         html.hint(Message.SLIPS_HINT),
-        context.rules().addressKeys().isEmpty() ? html.hint(Message.ADDRESS_KEYS_HINT) : null,
+        missingAddresses(slips, context),
         next == null
             ? null
             : Html.note(
@@ -87,6 +91,18 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
                         Addresses.of(Addresses.PACKING_SLIPS, filter, "from", next.token()),
                         context))),
         shipment(found.orders(), html, html.link(Addresses.of("orders", filter), Message.BACK)));
+  }
+
+  private static @Nullable Html missingAddresses(List<PackingSlip> slips, PageContext context) {
+    String orders =
+        slips.stream()
+            .filter(PackingSlip::lacksAddress)
+            .map(slip -> slip.order().id().toString())
+            .collect(Collectors.joining(", "));
+    String keys = String.join(", ", context.rules().addressKeys());
+    return orders.isEmpty()
+        ? null
+        : Html.note("review", context.translate(Message.MISSING_ADDRESSES, orders, keys));
   }
 
   /** Links to a new tab, because going back would load a form for other orders than the printed. */

@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The application's settings for the operators' work.
  *
- * @param creditLimit the most credit that one action may add or take back; zero turns both off
+ * @param creditLimit the most credit that one action may add or take back; zero turns off every way
+ *     to grant store credit
  * @param waiveLimit the most that may be waived of one order, or null for no limit
  * @param hidden the codes of the actions that are neither offered nor accepted
- * @param addressKeys the metadata keys that form an address, in the sequence of its lines
+ * @param addressKeys the metadata keys that form an address, in the sequence of its lines; if
+ *     empty, the key {@code address}
  */
 public record ActionRules(
     Money creditLimit, @Nullable Money waiveLimit, Set<String> hidden, List<String> addressKeys) {
@@ -38,14 +40,28 @@ public record ActionRules(
 
   private static final Set<String> REFUND_FORMS = Set.of("refund", "refund-items");
 
+  /** The codes that need a credit limit. A payout can return to its balance without one. */
+  private static final Set<String> CREDIT =
+      Set.of(STORE_CREDIT, "credit-refund", "add-credit", "take-credit");
+
   public static final ActionRules DEFAULT = new ActionRules(Money.ZERO, null, Set.of(), List.of());
 
+  public ActionRules {
+    addressKeys = addressKeys.isEmpty() ? List.of("address") : addressKeys;
+  }
+
+  /** Returns whether the action is off because the shop has not enabled credit. */
+  boolean lacksCreditFor(String code) {
+    return CREDIT.contains(code) && !creditLimit.isPositive();
+  }
+
   /**
-   * Returns whether the action is hidden, or repeats a hidden action. Hiding both refund forms also
-   * hides the refund of store credit, which also pays money out.
+   * Returns whether the action is off, is hidden, or repeats a hidden action. Hiding both refund
+   * forms also hides the refund of store credit, which also pays money out.
    */
   public boolean isHidden(String code) {
     return hidden.contains(code)
+        || lacksCreditFor(code)
         || HIDDEN_WITH.getOrDefault(code, Set.of()).stream().anyMatch(hidden::contains)
         || (code.equals("refund-store-credit") && hidden.containsAll(REFUND_FORMS));
   }

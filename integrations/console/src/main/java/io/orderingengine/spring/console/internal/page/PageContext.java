@@ -86,6 +86,9 @@ public record PageContext(
 
   /** Refuses a request that would do the work of a hidden action. */
   public void requireNotHidden(String action) {
+    if (rules.lacksCreditFor(action)) {
+      throw new InvalidInputException(translate(Message.CREDIT_OFF));
+    }
     if (rules.isHidden(action)) {
       throw new InvalidInputException(translate(Message.ACTION_HIDDEN, action));
     }

@@ -1,14 +1,14 @@
 package io.orderingengine.spring.console.internal.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.text.Bidi;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,7 +40,8 @@ public final class Languages {
   private static final Pattern FILE =
       Pattern.compile("messages_([a-zA-Z]{2,3}(?:[_-]\\w{2,8})*)\\.properties");
   private static final Pattern PLACEHOLDER = Pattern.compile("%(?:\\d\\$)?,?[ds]|%%");
-  private static final int MAX_BYTES = 1_000_000;
+  private static final ResourceBundle.Control JDK =
+      ResourceBundle.Control.getControl(ResourceBundle.Control.FORMAT_PROPERTIES);
 
   public static final Languages ON_CLASS_PATH = new Languages(addedFiles());
 
@@ -70,14 +71,16 @@ public final class Languages {
   private void add(Resource file) {
     Matcher name = FILE.matcher(String.valueOf(file.getFilename()));
     var given = new Properties();
-    try (InputStream bytes = file.getInputStream()) {
+    try {
       if (!name.matches()) {
         throw new IOException("its name has no language code");
       }
-      given.load(new StringReader(decode(bytes.readNBytes(MAX_BYTES))));
+      String text =
+          UTF_8.newDecoder().decode(ByteBuffer.wrap(file.getContentAsByteArray())).toString();
+      given.load(new StringReader(text.replaceFirst("^\\x{FEFF}", "")));
     } catch (IOException | IllegalArgumentException e) {
-      LOGGER.log(
-          Level.WARNING, "the console ignores " + file.getDescription() + ": " + e.getMessage());
+      String cause = e instanceof CharacterCodingException ? "save it as UTF-8" : e.getMessage();
+      LOGGER.log(Level.ERROR, "the console cannot read " + file.getDescription() + ": " + cause);
       return;
     }
     Map<String, String> usable = new HashMap<>();
@@ -102,22 +105,6 @@ public final class Languages {
         .computeIfAbsent(
             Locale.forLanguageTag(name.group(1).replace('_', '-')), added -> new HashMap<>())
         .putAll(usable);
-  }
-
-  /** Reads a file as editors save it: in UTF-8 or UTF-16, and otherwise in Western Windows. */
-  private static String decode(byte[] bytes) {
-    if (bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE && (bytes[1] & 0xFE) == 0xFE) {
-      return new String(bytes, StandardCharsets.UTF_16);
-    }
-    try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes))
-          .toString()
-          .replaceFirst("^\\x{FEFF}", "");
-    } catch (CharacterCodingException notUtf8) {
-      return new String(bytes, Charset.forName("windows-1252"));
-    }
   }
 
   /** Returns whether a translation shows every value of the English text, and formats safely. */
@@ -151,30 +138,65 @@ public final class Languages {
     return Collections.unmodifiableSet(texts.keySet());
   }
 
-  /** Returns the best language for a browser's wishes, by default English. */
+  /**
+   * Returns the best language for a browser's wishes, by default English. For each wish, the JDK's
+   * candidates come first. Then a region serves its language, as pt_BR does for pt, unless the
+   * browser has asked for another script.
+   */
   public Locale choose(List<Locale.LanguageRange> wishes) {
-    return wishes.stream()
-        .filter(wish -> wish.getWeight() > 0)
-        .map(List::of)
+    List<Locale.LanguageRange> accepted =
+        wishes.stream().filter(wish -> wish.getWeight() > 0).toList();
+    List<String> scripts =
+        accepted.stream()
+            .map(wish -> script(locale(wish)))
+            .filter(script -> !script.isEmpty())
+            .toList();
+    List<Locale> readable =
+        all().stream()
+            .filter(
+                each ->
+                    scripts.isEmpty() || script(each).isEmpty() || scripts.contains(script(each)))
+            .toList();
+    return accepted.stream()
         .flatMap(
             wish ->
                 Stream.concat(
-                    Stream.ofNullable(Locale.lookup(wish, all())),
-                    Locale.filter(wish, all()).stream()))
+                    candidates(locale(wish)).stream().filter(texts::containsKey),
+                    Locale.filter(List.of(wish), readable).stream()))
         .findFirst()
         .orElse(Locale.ENGLISH);
   }
 
+  private static Locale locale(Locale.LanguageRange wish) {
+    return Locale.forLanguageTag(wish.getRange());
+  }
+
+  /** Returns the locales that can stand in for one, best first: zh_Hant precedes zh for zh_TW. */
+  private static List<Locale> candidates(Locale language) {
+    return JDK.getCandidateLocales(OWN, language);
+  }
+
+  private static String script(Locale language) {
+    return candidates(language).get(0).getScript();
+  }
+
+  /** Returns whether a language is written from right to left, as its own name shows. */
+  public static boolean isRightToLeft(Locale language) {
+    String name = language.getDisplayLanguage(language);
+    return !new Bidi(name, Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT).baseIsLeftToRight();
+  }
+
   /**
-   * Falls back from a region's text to its language's, and then to English. Null for an unknown
-   * key.
+   * Falls back from a region's text to its script's and its language's, and then to English. Null
+   * for an unknown key.
    */
   public @Nullable String text(String key, Locale language) {
-    String text = texts.getOrDefault(language, Map.of()).get(key);
-    if (text != null || language.equals(Locale.ENGLISH)) {
-      return text;
+    for (Locale candidate : candidates(language)) {
+      String text = texts.getOrDefault(candidate, Map.of()).get(key);
+      if (text != null) {
+        return text;
+      }
     }
-    Locale general = Locale.forLanguageTag(language.getLanguage());
-    return text(key, general.equals(language) ? Locale.ENGLISH : general);
+    return texts.getOrDefault(Locale.ENGLISH, Map.of()).get(key);
   }
 }

@@ -6,6 +6,7 @@ import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.Languages;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.security.Principal;
 import java.util.Map;
@@ -56,6 +57,7 @@ record PageLayout(
     return tag(
         "html",
         Map.of("lang", context.language().toLanguageTag()),
+        Languages.isRightToLeft(context.language()) ? Map.of("dir", "rtl") : null,
         tag(
             "head",
             tag("meta", Map.of("charset", "utf-8")),
