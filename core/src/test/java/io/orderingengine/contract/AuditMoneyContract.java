@@ -8,6 +8,7 @@ import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
@@ -139,5 +140,23 @@ public abstract class AuditMoneyContract extends StoreContract {
   void detectsWrongAmountRefundedToBalance() {
     assertThat(driftsAfterIncrementing(Table.REFUNDS, refund, "balance_amount"))
         .containsExactly(drift("amount refunded to the balance for order", paid, 3, 2));
+  }
+
+  @Test
+  void detectsWrongReleasedAmountAmongManyEntriesOfOneInstant() {
+    OrderId order = placed.id();
+    receive(engine, order, "disputed", 13);
+    engine
+        .payments()
+        .record(order, PaymentEvent.reversed("disputed", "dp", Money.of(13)))
+        .orElseThrow();
+    engine.payments().collect(order, "collected").orElseThrow();
+    long released = engine.orders().refund(order, Money.of(19)).orElseThrow().id();
+    for (int i = 0; i < 1_000; i++) {
+      engine.balances().topUp(ada, Money.of(1)).orElseThrow();
+    }
+
+    assertThat(driftsAfterIncrementing(Table.REFUNDS, released, "released_amount"))
+        .contains(drift("settled amount released by refund", released, 14, 13));
   }
 }

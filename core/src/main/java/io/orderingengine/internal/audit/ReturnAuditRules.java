@@ -5,23 +5,18 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.spi.BalanceHistoryRow;
-import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.value.Position;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
 /** The audit rules for refund and restock values that have no matching total in the order row. */
 final class ReturnAuditRules {
-  /** The maximum number of a user's balance entries to read for one timestamp. */
-  private static final int MAX_ENTRIES = 1_000;
-
   private final StoreQueries queries;
   private final SumComparison alreadyReturned;
   private final SumComparison released;
@@ -58,17 +53,10 @@ final class ReturnAuditRules {
   private long creditedBeyondShare(RefundRow row, OrderRows order, long stored) {
     boolean isFromBalance = order.payment().reference() == null;
     long share = isFromBalance ? row.amount() : requireNonNullElse(row.balanceAmount(), 0L);
-    var since = new Keyset(false, new Position(row.createdAt(), 0), MAX_ENTRIES);
-    List<BalanceHistoryRow> entries =
-        queries.balanceHistory(order.order().userId(), since).stream()
-            .filter(entry -> entry.createdAt().equals(row.createdAt()))
-            .toList();
-    if (entries.size() == MAX_ENTRIES) {
-      return stored;
-    }
-    return entries.stream()
+    Instant time = row.createdAt();
+    return queries.balanceHistory(order.order().userId(), row.orderId(), time, time).stream()
+        .filter(entry -> entry.createdAt().equals(time))
         .filter(entry -> entry.transactionType() == BalanceEntryType.REFUND)
-        .filter(entry -> requireNonNullElse(entry.orderId(), 0L) == row.orderId())
         .map(entry -> entry.amount() - share)
         .min(Comparator.comparingLong(credited -> Math.abs(credited - stored)))
         .orElse(0L);

@@ -21,11 +21,7 @@ import java.util.stream.Collectors;
  * @param arguments the values for the placeholders, followed by the limit
  */
 record RowSelection(String where, List<String> order, List<Object> arguments) {
-  /**
-   * The row limit for unpaged queries. It exceeds the number of rows that one order or payment can
-   * have.
-   */
-  private static final int MAX_ROWS = 10_000;
+  private static final int NO_LIMIT = Integer.MAX_VALUE;
 
   private static final Instant FIRST = Instant.EPOCH;
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
@@ -100,7 +96,7 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
     return new RowSelection(
         "t.balance_id = ? AND t.order_id = ? AND t.created_at >= ? AND t.created_at <= ?",
         List.of("created_at", "id"),
-        List.of(userId, orderId, from, until, MAX_ROWS));
+        List.of(userId, orderId, from, until, NO_LIMIT));
   }
 
   /**
@@ -133,12 +129,12 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
 
   /** Selects all rows of an order. */
   static RowSelection ofOrder(long orderId) {
-    return new RowSelection("t.order_id = ?", List.of("id"), List.of(orderId, Integer.MAX_VALUE));
+    return new RowSelection("t.order_id = ?", List.of("id"), List.of(orderId, NO_LIMIT));
   }
 
   /** Selects a coupon's products in the order of their unique key. */
   static RowSelection productsOf(long couponId) {
-    return new RowSelection("t.coupon_id = ?", List.of("product_id"), List.of(couponId, MAX_ROWS));
+    return new RowSelection("t.coupon_id = ?", List.of("product_id"), List.of(couponId, NO_LIMIT));
   }
 
   static RowSelection page(Keyset keyset) {
