@@ -169,10 +169,19 @@ public interface SqlSyntax {
   }
 
   /**
-   * Returns statements that fail like a guard if the same transaction has just run them with the
-   * same number. Returns none if the database is not sent a text that could be repeated as a whole.
+   * Returns the statements that precede a command's writes in the application's transaction. They
+   * fail like a guard if the same transaction has just run them with the same number, and otherwise
+   * like {@link #failIfFrozen}. Returns none if the database needs neither check.
    */
-  default List<SqlStatement> failIfRepeated(long number) {
+  default List<SqlStatement> failIfRepeatedOrFrozen(long number) {
+    return List.of();
+  }
+
+  /**
+   * Returns statements that fail as {@linkplain SqlErrorKind#isNotSent not sent} if an operator has
+   * frozen the server. Returns none if the application's transactions obey a freeze anyway.
+   */
+  default List<SqlStatement> failIfFrozen() {
     return List.of();
   }
 

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.JdbiException;
@@ -64,7 +65,9 @@ final class JoinedStep {
   private boolean mayBePartial;
 
   private boolean hasSavepoint = true;
-  private boolean isWrite;
+
+  /** Returns the checks that precede the savepoint. Each attempt needs its own statements. */
+  private Supplier<List<SqlStatement>> checks = List::of;
 
   JoinedStep(
       Handle handle,
@@ -122,6 +125,12 @@ final class JoinedStep {
     send(statements, List.of(RELEASE));
   }
 
+  /** Sends statements that may write, and that can safely run twice. */
+  void sendUnlessFrozen(List<SqlStatement> statements) {
+    checks = database.syntax()::failIfFrozen;
+    send(statements);
+  }
+
   /**
    * Sends queries that take no locks. InnoDB needs no savepoint for them unless settings must be
    * restored, because a failed query leaves the transaction usable.
@@ -170,7 +179,11 @@ final class JoinedStep {
    * savepoint, so the transaction is lost.
    */
   void write(List<? extends SqlStatement> statements) {
-    isWrite = true;
+    checks =
+        () ->
+            database
+                .syntax()
+                .failIfRepeatedOrFrozen(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
     try {
       send(statements);
     } catch (StoreGuardException changed) {
@@ -183,11 +196,7 @@ final class JoinedStep {
   private void send(List<? extends SqlStatement> statements, List<Simple> end) {
     retryUntilDeadline(
         slice -> {
-          List<SqlStatement> all = new ArrayList<>();
-          if (isWrite) {
-            long number = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
-            all.addAll(database.syntax().failIfRepeated(number));
-          }
+          List<SqlStatement> all = new ArrayList<>(checks.get());
           all.addAll(begin(slice));
           all.addAll(statements);
           all.addAll(settings.after());

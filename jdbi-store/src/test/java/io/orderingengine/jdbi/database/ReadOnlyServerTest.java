@@ -3,11 +3,13 @@ package io.orderingengine.jdbi.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.DatabaseException;
+import io.orderingengine.jdbi.HostConnection;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -23,11 +25,15 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.value.Money;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Tests a server that has become read-only, as after a failover, or because an operator has frozen
@@ -104,6 +110,53 @@ class ReadOnlyServerTest {
       TestMaintenance.sendRefunds(shop.engine, provider);
       assertThat(shop.engine.payments().pendingRefunds(id)).isEmpty();
     }
+  }
+
+  /** HikariCP makes each new session writable, so the transaction's own mode is no protection. */
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL, DatabaseKind.MYSQL_PLAIN_URL})
+  void frozenServerRefusesJoinedCommands(DatabaseKind kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    TestDatabase.createTables(database);
+    var current = new ThreadLocal<Connection>();
+    try (HikariDataSource pool = TestDatabase.pool(database);
+        var shop = new MugShopFixture(joining(pool, current));
+        Connection older = pool.getConnection()) {
+      int idBlocks = idBlocks(pool);
+      freeze(kind, database, true);
+      try (HikariDataSource newPool = TestDatabase.pool(database);
+          var restarted = shop.restartedWith(joining(newPool, current));
+          Connection newer = newPool.getConnection()) {
+        for (Connection connection : List.of(older, newer)) {
+          connection.setAutoCommit(false);
+          current.set(connection);
+          for (MugShopFixture each : List.of(shop, restarted)) {
+            assertThatThrownBy(each::buy)
+                .isInstanceOf(DatabaseException.class)
+                .hasMessageContaining("read-only");
+            assertThat(each.engine.catalog().findOption(shop.mug)).isPresent();
+          }
+          connection.commit();
+        }
+      } finally {
+        current.remove();
+        freeze(kind, database, false);
+      }
+      assertThat(idBlocks(pool)).isEqualTo(idBlocks);
+
+      current.set(older);
+      shop.buy().orElseThrow();
+      older.commit();
+      current.remove();
+      shop.assertSold(shop.store, 1);
+    }
+  }
+
+  private static OrderingStore joining(DataSource pool, ThreadLocal<Connection> current) {
+    return JdbiStore.of(pool).joining(HostConnection.tracking(current::get)).build();
+  }
+
+  private static int idBlocks(DataSource pool) {
+    return new JdbcTemplate(pool).queryForList("SELECT id FROM ordering_id_block").size();
   }
 
   @Test

@@ -75,7 +75,7 @@ public final class MariaDb extends InnoDb {
       PacketLimit packets) {
     this.readOnlyVariable = readOnlyVariable;
     this.packets = packets;
-    syntax = new MariaDbSyntax(isCluster, hasSnapshotIsolation);
+    syntax = new MariaDbSyntax(isCluster, hasSnapshotIsolation, readOnlyVariable);
     this.isCluster = isCluster;
     this.hasSnapshotIsolation = hasSnapshotIsolation;
   }
@@ -202,6 +202,8 @@ public final class MariaDb extends InnoDb {
           statement.getMoreResults();
         }
       }
+    } catch (SQLException e) {
+      throw FreezeCheck.translate(e);
     }
   }
 

@@ -18,8 +18,8 @@ final class MariaDbSyntax extends InnoDbSyntax {
   private final boolean isCluster;
   private final boolean hasSnapshotIsolation;
 
-  MariaDbSyntax(boolean isCluster, boolean hasSnapshotIsolation) {
-    super("utf8mb4_nopad_bin");
+  MariaDbSyntax(boolean isCluster, boolean hasSnapshotIsolation, String readOnlyVariable) {
+    super("utf8mb4_nopad_bin", readOnlyVariable);
     this.isCluster = isCluster;
     this.hasSnapshotIsolation = hasSnapshotIsolation;
   }

@@ -282,7 +282,8 @@ public final class MySql extends InnoDb {
       if (!SqlErrorKind.isConnectionLost(e) && !SqlErrorKind.isNotSent(e)) {
         restoreTimeouts(connection, e);
       }
-      throw e.getErrorCode() == OUT_OF_RANGE ? SqlErrorKind.guardFailure(e) : e;
+      SQLException failure = FreezeCheck.translate(e);
+      throw failure.getErrorCode() == OUT_OF_RANGE ? SqlErrorKind.guardFailure(e) : failure;
     } catch (RuntimeException | Error e) {
       restoreTimeouts(connection, e);
       throw e;

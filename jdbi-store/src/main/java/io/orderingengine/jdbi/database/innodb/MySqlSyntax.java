@@ -6,7 +6,7 @@ import io.orderingengine.jdbi.sql.SqlStatement.Select;
 /** The SQL syntax that is specific to MySQL. */
 final class MySqlSyntax extends InnoDbSyntax {
   MySqlSyntax() {
-    super("utf8mb4_0900_bin");
+    super("utf8mb4_0900_bin", "transaction_read_only");
   }
 
   @Override

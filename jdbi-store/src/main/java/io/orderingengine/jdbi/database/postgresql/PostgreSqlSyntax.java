@@ -106,7 +106,7 @@ final class PostgreSqlSyntax implements SqlSyntax {
 
   /** Divides by zero if the transaction's setting already holds the number. */
   @Override
-  public List<SqlStatement> failIfRepeated(long number) {
+  public List<SqlStatement> failIfRepeatedOrFrozen(long number) {
     String sql =
         "SELECT set_config('ordering_engine.step', CAST(n / CAST(CAST(n AS TEXT) IS DISTINCT FROM"
             + " current_setting('ordering_engine.step', true) AS INTEGER) AS TEXT), true)"
