@@ -24,6 +24,7 @@ import io.orderingengine.support.ConfiguredHandlers;
 import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.HeapData;
 import io.orderingengine.support.Require;
+import io.orderingengine.support.StoreStatus;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * runs them once or passes them to a {@link MaintenanceRunner}. This class is in the root package
  * because it uses package-private members of the public maintenance types. Thread-safe.
  */
-final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
+final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreStatus {
   private static final Map<MaintenanceTask, String> ENABLED_BY =
       Map.of(
           REFUNDS, "refundHandler(...)",
@@ -60,6 +61,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   private static final String STARTER = "maintenance";
   private static final String CLOSER = "open-payments";
 
+  private final OrderingStore store;
   private final MaintenanceWork work;
   private final MaintenanceSettings settings;
   private final MaintenanceSettings fromBuilder;
@@ -71,6 +73,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
 
   EngineMaintenance(MaintenanceWork work, MaintenanceSettings settings, OrderingStore store) {
     automatic = new AutomaticStart(store);
+    this.store = store;
     this.work = work;
     this.settings = settings;
     fromBuilder = settings.copy();
@@ -91,7 +94,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   }
 
   /** Starts a thread that starts each task once it is enabled and {@link AutomaticStart} agrees. */
-  void startAutomatically(OrderingStore store) {
+  void startAutomatically() {
     if (!settings.hasHandler() && store.queries() instanceof HeapData data) {
       data.retain(this);
       owner.setWeak(true);
@@ -115,6 +118,16 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers {
   @Override
   public void cancelAutomaticStart() {
     runner.cancel(STARTER);
+  }
+
+  @Override
+  public boolean isInMemory() {
+    return store.isInMemory();
+  }
+
+  @Override
+  public boolean failsToJoin() {
+    return store.mustJoin() && store.joined() == null;
   }
 
   @Override

@@ -119,6 +119,16 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   @Override
+  public boolean isInMemory() {
+    return store.isInMemory();
+  }
+
+  @Override
+  public boolean mustJoin() {
+    return store.mustJoin();
+  }
+
+  @Override
   public void close() {
     store.close();
   }

@@ -213,6 +213,23 @@ public interface OrderingStore extends AutoCloseable {
    */
   default void awaitDurability() {}
 
+  /**
+   * Returns whether the rows are lost when the process or the database ends, by default false. A
+   * payment provider's integration refuses to take real money for such a store.
+   */
+  default boolean isInMemory() {
+    return false;
+  }
+
+  /**
+   * Returns whether the application relies on this store to {@linkplain #joined join} its
+   * transactions, by default false. The Spring Boot starter refuses to start if such a store does
+   * not join them.
+   */
+  default boolean mustJoin() {
+    return false;
+  }
+
   /** Releases the resources that the store itself has opened. */
   @Override
   void close();

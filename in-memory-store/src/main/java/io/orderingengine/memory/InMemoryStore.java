@@ -60,6 +60,11 @@ public final class InMemoryStore implements OrderingStore {
   }
 
   @Override
+  public boolean isInMemory() {
+    return true;
+  }
+
+  @Override
   public StoreQueries queries() {
     return queries;
   }

@@ -15,13 +15,15 @@ import java.util.concurrent.TimeUnit;
  * decrement the same stock row, each on its own connection.
  */
 final class PlainUpdateBaseline {
+  static final String TABLE = "bare";
+
   private static final long WARM_UP = TimeUnit.SECONDS.toNanos(2);
   private static final long MEASURED = TimeUnit.SECONDS.toNanos(5);
 
   private PlainUpdateBaseline() {}
 
   static long perSecond(DatabaseDemoStorage database, int callers, PrintStream out) {
-    String table = database.table("bare");
+    String table = database.table(TABLE);
     try (Connection connection = database.connect();
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE " + table + " (id INT PRIMARY KEY, stock BIGINT NOT NULL)");

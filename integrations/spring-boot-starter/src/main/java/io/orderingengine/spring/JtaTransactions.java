@@ -35,7 +35,7 @@ record JtaTransactions(UserTransaction transaction) {
       return Boolean.TRUE.equals(
           new TransactionTemplate(manager).execute(status -> store.joined() != null));
     } catch (IllegalStateException notEnlisted) {
-      return false; // TransactionJoinCheck logs the warning
+      return false; // TransactionJoinCheck stops the startup
     }
   }
 

@@ -95,8 +95,8 @@ class OrderingEngineAutoConfiguration {
 
   @Bean
   TransactionJoinCheck orderingEngineJoinCheck(
-      ObjectProvider<OrderingStore> stores, ListableBeanFactory beans) {
-    return new TransactionJoinCheck(stores, beans);
+      ListableBeanFactory beans, OrderingEngineProperties properties) {
+    return new TransactionJoinCheck(beans, properties.allowSeparateCommits());
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.orderingengine.jdbi.Schema;
 import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -19,6 +20,10 @@ import org.springframework.util.unit.DataSize;
  * @param foreignKeys Whether tables are created and validated with foreign keys.
  * @param primaryDataSource Lookup key of the primary database, if the DataSource is an
  *     AbstractRoutingDataSource over a primary and its replicas; "default" for its default target.
+ * @param allowSeparateCommits Whether the application starts although the engine does not join its
+ *     transactions, so that an order survives a rollback.
+ * @param allowBinaryColumns Existing columns, each as table.column, in which entities may store the
+ *     engine's ids or money as bytes.
  * @param reserveConnections Whether the store reserves up to two connections from the pool.
  * @param switchMultiQueries Whether the store may allow multi-statement queries on a MySQL
  *     connection while its own statements run.
@@ -53,6 +58,8 @@ record OrderingEngineProperties(
     @DefaultValue("ordering_") String tablePrefix,
     @DefaultValue("true") boolean foreignKeys,
     @Nullable String primaryDataSource,
+    @DefaultValue("false") boolean allowSeparateCommits,
+    @DefaultValue List<String> allowBinaryColumns,
     @DefaultValue("true") boolean reserveConnections,
     @DefaultValue("true") boolean switchMultiQueries,
     @Nullable Boolean events,

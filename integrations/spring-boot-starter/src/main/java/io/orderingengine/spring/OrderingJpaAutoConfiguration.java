@@ -1,6 +1,7 @@
 package io.orderingengine.spring;
 
 import org.hibernate.tool.schema.spi.SchemaFilterProvider;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -20,7 +21,8 @@ class OrderingJpaAutoConfiguration {
   }
 
   @Bean
-  static BinaryColumnCheck orderingEngineBinaryColumnCheck() {
-    return new BinaryColumnCheck();
+  static BinaryColumnCheck orderingEngineBinaryColumnCheck(
+      ObjectProvider<OrderingEngineProperties> properties) {
+    return new BinaryColumnCheck(() -> properties.getObject().allowBinaryColumns());
   }
 }

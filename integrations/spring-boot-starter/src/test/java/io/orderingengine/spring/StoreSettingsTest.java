@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.exception.StoreTimeoutException;
-import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
-import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -34,8 +32,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  * transactions to a replica.
  */
 final class StoreSettingsTest {
-  private static final String SURVIVES = "an order survives the rollback";
-
   private enum Role {
     WRITER,
     READER
@@ -88,31 +84,28 @@ final class StoreSettingsTest {
   @ValueSource(strings = {"WRITER", "default"})
   void engineJoinsTransactionsOfRoutingDataSource(String key) {
     Schema.in(replica).migrate();
-    try (var logged = new StarterLogCapture()) {
-      routing
-          .withPropertyValues("ordering-engine.primary-data-source=" + key)
-          .run(
-              context -> {
-                OrderingEngine engine = context.getBean(OrderingEngine.class);
-                TransactionTemplate writing = transactions(context);
-                UserId kept = writing.execute(status -> register(engine));
-                UserId undone =
-                    writing.execute(
-                        status -> {
-                          status.setRollbackOnly();
-                          return register(engine);
-                        });
-                assertThat(engine.users().find(register(engine))).isPresent();
-                assertThat(engine.users().find(kept)).isPresent();
-                assertThat(engine.users().find(undone)).isEmpty();
+    routing
+        .withPropertyValues("ordering-engine.primary-data-source=" + key)
+        .run(
+            context -> {
+              OrderingEngine engine = context.getBean(OrderingEngine.class);
+              TransactionTemplate writing = transactions(context);
+              UserId kept = writing.execute(status -> register(engine));
+              UserId undone =
+                  writing.execute(
+                      status -> {
+                        status.setRollbackOnly();
+                        return register(engine);
+                      });
+              assertThat(engine.users().find(register(engine))).isPresent();
+              assertThat(engine.users().find(kept)).isPresent();
+              assertThat(engine.users().find(undone)).isEmpty();
 
-                TransactionTemplate reading = transactions(context);
-                reading.setReadOnly(true);
-                reading.executeWithoutResult(
-                    status -> assertThat(engine.users().find(kept)).as("on the replica").isEmpty());
-              });
-      assertThat(logged.messages()).noneMatch(message -> message.contains(SURVIVES));
-    }
+              TransactionTemplate reading = transactions(context);
+              reading.setReadOnly(true);
+              reading.executeWithoutResult(
+                  status -> assertThat(engine.users().find(kept)).as("on the replica").isEmpty());
+            });
   }
 
   @Test
@@ -144,17 +137,6 @@ final class StoreSettingsTest {
                 assertThat(context)
                     .getFailure()
                     .hasMessageContaining("is no AbstractRoutingDataSource"));
-  }
-
-  @Test
-  void warningIsLoggedWhenStoreDoesNotJoinTransactions() {
-    Schema.in(primary).migrate();
-    try (var logged = new StarterLogCapture()) {
-      routing
-          .withBean(OrderingStore.class, () -> JdbiStore.of(primary).build())
-          .run(context -> assertThat(context).hasNotFailed());
-      assertThat(logged.messages()).filteredOn(message -> message.contains(SURVIVES)).hasSize(1);
-    }
   }
 
   @Test

@@ -23,6 +23,7 @@ import io.orderingengine.payment.RefundRefusedException;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.support.ConfiguredHandlers;
+import io.orderingengine.support.StoreStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -59,7 +60,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
             .build();
     currency = StripeCurrency.of(shopCurrency);
     events = new StripeEventReader(client, currency);
-    boolean isLive = settings.apiKey.startsWith("live_", "sk_".length());
+    boolean isLive = settings.isLive();
     payments = new OrderPaymentCoordinator(engine, events, settings.shop, isLive);
     errors = new RefundErrorTranslator(engine);
 
@@ -353,7 +354,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
      * PaymentCloser}. A closer on the engine's builder keeps the other providers' payments. Call
      * this method before you start maintenance. Makes no request to Stripe.
      *
-     * @throws IllegalStateException if a setting is missing or malformed
+     * @throws IllegalStateException if a setting is missing or malformed, or if the key is a live
+     *     key and the engine keeps its data in memory
      */
     public StripePayments build(OrderingEngine engine) {
       require(
@@ -368,8 +370,14 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
       if (currency == null) {
         throw new IllegalStateException("for Stripe, set the currency of the shop's amounts");
       }
-      var stripe = new StripePayments(engine, this, currency);
       Maintenance maintenance = engine.maintenance();
+      if (isLive() && maintenance instanceof StoreStatus store && store.isInMemory()) {
+        throw new IllegalStateException(
+            "the Stripe key is a live key, but the engine keeps its data in memory, so a restart"
+                + " would lose paid orders: use a database server (on Spring Boot, set"
+                + " spring.datasource.url), or a test key (sk_test_...), also with a mock");
+      }
+      var stripe = new StripePayments(engine, this, currency);
       if (maintenance != null) { // a mocked engine returns null
         MaintenanceSettings settings = MaintenanceSettings.of(maintenance);
         PaymentCloser others = ((ConfiguredHandlers) maintenance).fromBuilder(PaymentCloser.class);
@@ -381,6 +389,10 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     private static PaymentCloser beside(StripePayments stripe, PaymentCloser others) {
       return request ->
           (PaymentSnapshot.isStripeId(request.paymentId()) ? stripe : others).close(request);
+    }
+
+    private boolean isLive() {
+      return apiKey.startsWith("live_", "sk_".length());
     }
 
     private static void require(boolean isValid, String setting) {

@@ -33,7 +33,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Thread-safe.
  */
 public final class MockStripe implements AutoCloseable {
-  public static final String API_KEY = "sk_live_mock";
+  public static final String API_KEY = "sk_test_mock";
   public static final String SECRET = "whsec_mock";
 
   private record Response(int status, String body) {}
@@ -88,7 +88,7 @@ public final class MockStripe implements AutoCloseable {
             ? "\"id\": \"" + payment + "\""
             : "\"id\": \"x_1\", \"payment_intent\": " + new Gson().toJson(payment);
     return """
-        {"id": "evt_1", "object": "event", "api_version": "2020-08-27", "livemode": true,
+        {"id": "evt_1", "object": "event", "api_version": "2020-08-27", "livemode": false,
          "type": "%s", "data": {"object": {%s, "description": "Größe 한"}}}
         """
         .formatted(type, object);

@@ -61,7 +61,7 @@ final class StripeWebhookTest extends StripeFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "[]", "{}", "{\"type\": \"refund.created\", \"livemode\": true}"})
+  @ValueSource(strings = {"", "[]", "{}", "{\"type\": \"refund.created\", \"livemode\": false}"})
   void malformedEventIsRefused(String body) throws Exception {
     assertThat(send(body)).isEqualTo(400);
   }
@@ -69,12 +69,10 @@ final class StripeWebhookTest extends StripeFixture {
   @Test
   void eventIsIgnoredWhenLiveModeDiffersOrTypeIsIrrelevant() throws Exception {
     String payment = charge(1_000);
-    String live = MockStripe.event(SUCCEEDED, payment);
+    String sandbox = MockStripe.event(SUCCEEDED, payment);
     int requests = account.requests();
-    assertThat(send(live.replace("true", "false"))).isEqualTo(200);
+    assertThat(send(sandbox.replace("false", "true"))).isEqualTo(200);
     deliver("customer.created", payment);
-    stripe = settings().apiKey("rk_test_mock").build(engine);
-    assertThat(send(live)).isEqualTo(200);
     assertThat(account.requests()).isEqualTo(requests);
     assertThat(due()).isEqualTo(1_000);
   }
@@ -325,7 +323,7 @@ final class StripeWebhookTest extends StripeFixture {
     String id = prefix.equals("pi") ? payment : account.add(prefix, fields);
     String body =
         """
-        {"id": "evt_1", "object": "v2.core.event", "type": "v1.%s", "livemode": true,
+        {"id": "evt_1", "object": "v2.core.event", "type": "v1.%s", "livemode": false,
          "related_object": {"id": "%s"}}
         """
             .formatted(type, id);

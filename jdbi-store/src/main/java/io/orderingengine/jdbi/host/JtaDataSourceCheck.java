@@ -1,25 +1,14 @@
 package io.orderingengine.jdbi.host;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns about JTA-managed data sources, because the engine joins JTA transactions only if
- * configured to.
+ * Rejects JTA-managed data sources, because the engine joins JTA transactions only if configured
+ * to.
  */
 public final class JtaDataSourceCheck {
-  private static final Logger LOG = System.getLogger("io.orderingengine.jdbi");
-
-  private static final String WARNING =
-      "the ordering engine does not join your JTA transactions, so an order is kept even if your"
-          + " transaction is rolled back: add .joiningJta(registry::getTransactionStatus,"
-          + " registry::setRollbackOnly) to JdbiStore.of(dataSource), or"
-          + " .joining(HostConnection.tracking(() -> null)) if you never call it in a transaction;"
-          + " see docs/integrations/quarkus-micronaut-jakarta.md";
-
   private static final String AGROAL = "io.agroal.api.AgroalDataSource";
 
   /** The package of Agroal's no-op transaction integration. */
@@ -39,14 +28,19 @@ public final class JtaDataSourceCheck {
   private JtaDataSourceCheck() {}
 
   /**
-   * Logs a warning if the data source is JTA-managed. Called only if the store is not configured to
-   * join transactions.
+   * Throws if the data source is JTA-managed. Called only if the store neither joins transactions
+   * nor allows separate commits.
    */
-  public static void warnIfManaged(DataSource dataSource) {
+  public static void rejectManaged(DataSource dataSource) {
     if (isManagedAgroal(dataSource)
         || MANAGED_DATA_SOURCES.stream()
             .anyMatch(name -> OptionalDependencies.unwrap(dataSource, name).isPresent())) {
-      LOG.log(Level.WARNING, "{0}", WARNING);
+      throw new IllegalStateException(
+          "the ordering engine does not join your JTA transactions, so an order would survive their"
+              + " rollback: add .joiningJta(registry::getTransactionStatus,"
+              + " registry::setRollbackOnly) to JdbiStore.of(dataSource), or"
+              + " .allowSeparateCommits(true) if you never call the engine in a transaction; see"
+              + " docs/integrations/quarkus-micronaut-jakarta.md");
     }
   }
 

@@ -43,6 +43,19 @@ final class Application implements AutoCloseable {
       Joining joining,
       PlatformTransactionManager manager,
       PlatformTransactionManager... moreManagers) {
+    this(database, joining, false, manager, moreManagers);
+  }
+
+  static Application withSeparateCommits(Database database, PlatformTransactionManager manager) {
+    return new Application(database, Joining.STARTER, true, manager);
+  }
+
+  private Application(
+      Database database,
+      Joining joining,
+      boolean allowsSeparateCommits,
+      PlatformTransactionManager manager,
+      PlatformTransactionManager... moreManagers) {
     this.database = database;
     this.joining = joining;
     this.manager = manager;
@@ -50,7 +63,7 @@ final class Application implements AutoCloseable {
     JdbiStoreBuilder store = JdbiStore.of(database.pool);
     engine =
         switch (joining) {
-          case STARTER -> start();
+          case STARTER -> start(allowsSeparateCommits);
           case TYPED ->
               open(
                   manager instanceof JtaTransactionManager
@@ -66,8 +79,11 @@ final class Application implements AutoCloseable {
     return OrderingEngine.builder().manualMaintenance().store(store.build()).build();
   }
 
-  private OrderingEngine start() {
-    TestPropertyValues.of("ordering-engine.jobs=false").applyTo(context);
+  private OrderingEngine start(boolean allowsSeparateCommits) {
+    TestPropertyValues.of(
+            "ordering-engine.jobs=false",
+            "ordering-engine.allow-separate-commits=" + allowsSeparateCommits)
+        .applyTo(context);
     context.registerBean(DataSource.class, () -> database.injected);
     context.registerBean(
         "own", PlatformTransactionManager.class, () -> manager, bean -> bean.setPrimary(true));

@@ -62,7 +62,10 @@ final class Database implements AutoCloseable {
     Schema.in(pool).migrate();
     earlierOrders = allOrders();
     try (var engine =
-        OrderingEngine.builder().manualMaintenance().store(JdbiStore.of(pool).build()).build()) {
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(JdbiStore.of(pool).allowSeparateCommits(true).build())
+            .build()) {
       var ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
       var mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1), 100_000)).orElseThrow();
       cart = Checkout.by(ada.id()).item(mug.onlyOption().id(), 1);

@@ -118,16 +118,17 @@ final class TransactionManagersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void starterWarnsAndCommitsIfThePoolDoesNotEnlistInJta(boolean autoCommit) throws SQLException {
-    try (var warnings = new Warnings();
-        var database = new Database(new Setup(Manager.JDBC, Proxies.NONE, autoCommit));
-        var app = new Application(database, Joining.STARTER, Narayana.manager())) {
-      Place.IN_OWN.run(app, false, app::checkout);
-      Place.IN_OWN.run(app, true, app::checkout);
+  void poolThatDoesNotEnlistInJtaNeedsSeparateCommits(boolean autoCommit) throws SQLException {
+    try (var database = new Database(new Setup(Manager.JDBC, Proxies.NONE, autoCommit))) {
+      assertThatIllegalStateException()
+          .isThrownBy(() -> new Application(database, Joining.STARTER, Narayana.manager()).close())
+          .withMessageContainingAll("JtaTransactionManager", "allow-separate-commits=true");
 
+      try (var app = Application.withSeparateCommits(database, Narayana.manager())) {
+        Place.IN_OWN.run(app, false, app::checkout);
+        Place.IN_OWN.run(app, true, app::checkout);
+      }
       assertThat(database.committedOrders()).isEqualTo(2);
-      assertThat(warnings.containing("does not join the transactions of JtaTransactionManager"))
-          .hasSize(1);
     }
   }
 

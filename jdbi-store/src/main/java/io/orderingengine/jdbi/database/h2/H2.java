@@ -85,13 +85,18 @@ public final class H2 implements Database {
   }
 
   @Override
+  public boolean isInMemory() {
+    return writeLock == WriteLock.NONE;
+  }
+
+  @Override
   public void warnAboutJoining(Handle handle) {
     if (writeLock != WriteLock.NONE) {
       LOG.log(
           Level.WARNING,
           "the ordering engine cannot join transactions on an H2 file, so a command inside one of"
-              + " your transactions will throw: call the engine outside of them and keep your own"
-              + " tables in another file, or use H2 in memory or another database");
+              + " your transactions will throw: call the engine outside of them, or use H2 in"
+              + " memory or another database");
     }
   }
 

@@ -1,6 +1,7 @@
 package com.example.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
@@ -27,11 +28,8 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -39,8 +37,11 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 /** Tests the columns that Hibernate creates for the engine's ids and money. */
-@ExtendWith(OutputCaptureExtension.class)
 class EntityColumnsTests {
+  private static final String ALLOWED =
+      "ordering-engine.allow-binary-columns="
+          + "Plain.account,Plain.id,Plain.total,Plain_products.products,Plain_units.units_KEY";
+
   @Entity(name = "Converted")
   static class Converted {
     @Id long id;
@@ -116,10 +117,18 @@ class EntityColumnsTests {
     }
   }
 
+  private static SpringApplicationBuilder application() {
+    return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE);
+  }
+
   @Test
-  void convertersApplyOnlyWhereNamedAndBinaryColumnsAreReported(CapturedOutput log) {
-    try (var context =
-            new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE).run();
+  void binaryColumnsStopTheStartup() {
+    assertThatThrownBy(() -> application().run().close()).hasMessageContaining(ALLOWED + ".");
+  }
+
+  @Test
+  void convertersApplyOnlyWhereNamed() {
+    try (var context = application().run("--" + ALLOWED);
         EntityManager entities =
             context.getBean(EntityManagerFactory.class).createEntityManager()) {
       entities.getTransaction().begin();
@@ -138,9 +147,6 @@ class EntityColumnsTests {
       Map<String, Object> plain = database.queryForMap("SELECT * FROM Plain");
       assertThat(plain.get("total")).isInstanceOf(byte[].class);
       assertThat(plain.get("ownConverter")).isEqualTo("C3");
-      assertThat(log.getAll())
-          .containsOnlyOnce(
-              "[Plain.account, Plain.id, Plain.total, Plain_products.products, Plain_units.units_KEY]");
     }
   }
 

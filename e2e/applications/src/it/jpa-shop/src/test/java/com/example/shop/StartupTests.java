@@ -102,7 +102,7 @@ class StartupTests {
     assertThat(log.getAll())
         .contains("create table customer")
         .doesNotContainPattern(ENGINE_TABLE_DDL)
-        .doesNotContain(WARNING, "as bytes", "cannot check the entities");
+        .doesNotContain(WARNING, "cannot check the entities");
   }
 
   @Test
@@ -168,7 +168,7 @@ class StartupTests {
     @Bean
     OrderingStore store(DataSource database) {
       Schema.in(database).migrate();
-      return JdbiStore.of(database).build();
+      return JdbiStore.of(database).allowSeparateCommits(true).build();
     }
   }
 

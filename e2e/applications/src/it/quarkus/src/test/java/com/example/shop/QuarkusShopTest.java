@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,11 +11,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import jakarta.transaction.Status;
 import jakarta.transaction.TransactionSynchronizationRegistry;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Supplier;
-import java.util.logging.Filter;
-import java.util.logging.Logger;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 
@@ -65,14 +60,9 @@ class QuarkusShopTest extends ShopContract {
   }
 
   @Test
-  void warningIsLoggedWhenStoreDoesNotJoinTransactions() {
-    List<String> warnings = new ArrayList<>();
-    Logger logger = Logger.getLogger("io.orderingengine.jdbi");
-    Filter before = logger.getFilter();
-    logger.setFilter(entry -> !warnings.add(entry.getLevel() + " " + entry.getMessage()));
-    JdbiStore.of(database).build().close();
-    logger.setFilter(before);
-    assertEquals(1, warnings.size(), warnings::toString);
-    assertTrue(warnings.get(0).startsWith("WARN"), warnings::toString);
+  void storeThatDoesNotJoinTransactionsIsRefused() {
+    var refusal = assertThrows(IllegalStateException.class, () -> JdbiStore.of(database).build());
+    assertTrue(refusal.getMessage().contains("joiningJta"), refusal::getMessage);
+    JdbiStore.of(database).allowSeparateCommits(true).build().close();
   }
 }
