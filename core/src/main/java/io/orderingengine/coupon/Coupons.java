@@ -128,10 +128,9 @@ public interface Coupons {
   /**
    * Changes how many coupons can still be issued.
    *
-   * <p>Rejections: {@link CouponNotFound}, {@link AmountOutOfRange}.
+   * <p>Rejections: {@link CouponNotFound}, {@link AmountOutOfRange}, {@link TooFewCoupons}.
    *
-   * @param coupons the difference: positive to add, negative to remove, not zero. Removing more
-   *     coupons than remain sets the remaining quantity to zero.
+   * @param coupons the difference: positive to add, negative to remove, not zero
    */
   Outcome<Coupon> addQuantity(CouponId id, long coupons);
 

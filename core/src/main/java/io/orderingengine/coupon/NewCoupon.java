@@ -95,8 +95,8 @@ public final class NewCoupon {
   /**
    * Creates a coupon without a built-in discount. The engine only issues and redeems the coupon.
    * The application calculates the discount, such as three for the price of two, and adds the
-   * discount to a copy of the cart for each quote and order. Such a coupon cannot be removed from
-   * its order, or replaced.
+   * discount to a copy of the cart for each quote and order. Only a cart takes such a coupon, and
+   * its order keeps it.
    */
   public static NewCoupon withoutDiscount(long quantity) {
     return of(Money.ZERO, 0, quantity);

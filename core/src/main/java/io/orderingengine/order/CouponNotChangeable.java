@@ -29,7 +29,13 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
      * A {@linkplain io.orderingengine.payment.Payments#correctPayment correction} has made the
      * order unpaid again, and an earlier day's totals have its price.
      */
-    REOPENED
+    REOPENED,
+
+    /**
+     * The new coupon was created with {@code NewCoupon.withoutDiscount}, so it would be used up for
+     * nothing. Place the cart again with the coupon, its benefit and {@link Checkout#replacing}.
+     */
+    NO_DISCOUNT
   }
 
   @Override
@@ -52,6 +58,8 @@ public record CouponNotChangeable(OrderId orderId, Cause cause) implements Rejec
       why = "tax was added to its prices; place the cart again, replacing the order";
     } else if (cause == Cause.REOPENED) {
       why = "it has already been paid once at its price; cancel it, and place a new order";
+    } else if (cause == Cause.NO_DISCOUNT) {
+      why = "the new coupon deducts nothing by itself; place a cart that replaces the order";
     } else {
       why = "it is unknown what the coupon has bought; place a cart that replaces the order";
     }

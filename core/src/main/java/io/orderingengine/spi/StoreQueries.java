@@ -170,10 +170,19 @@ public interface StoreQueries {
   }
 
   /**
-   * Returns the units of these orders that wait for stock, in any order. Only options with an
-   * {@link IncomingStockRow} have any. An option's {@linkplain IncomingStockRow#lack lack} falls on
-   * its {@linkplain OrderRows#reserved reserved} units, starting with the newest item by {@code
-   * created_at} and id.
+   * Returns false only if no order has {@link #waitingUnits}, so that the engine can skip their
+   * search. That is certain if no option has a {@code shortage}, and the setting {@link
+   * SettingRow#INCOMING_STOCK} is missing. The default implementation returns true.
+   */
+  default boolean mayHaveWaitingUnits() {
+    return true;
+  }
+
+  /**
+   * Returns the units of these orders that wait for stock, in any order. An option's lack is its
+   * {@linkplain IncomingStockRow incoming} units, if any, plus its shortage, minus its stock. The
+   * lack falls on its {@linkplain OrderRows#reserved reserved} units, starting with the newest item
+   * by {@code created_at} and id.
    *
    * <p>Each option's lack and items must come from one snapshot. The default implementation loads
    * the orders of all newer items, and checks that the option has not changed meanwhile.
@@ -187,7 +196,7 @@ public interface StoreQueries {
   /**
    * Returns an option's newest {@linkplain OrderRows#reserved reserved} units, as many as its
    * shortage exceeds its stock, newest first. The sequence and the snapshot are as for {@link
-   * #waitingUnits}, but the option needs no {@link IncomingStockRow}.
+   * #waitingUnits}.
    *
    * @throws StoreConflictException if the engine should retry the query
    */
@@ -370,8 +379,7 @@ public interface StoreQueries {
 
   /**
    * Returns a page like {@link #orders(OrderFilter, Keyset)} for a filter of unshipped orders, but
-   * may omit orders that have {@link #waitingUnits}. Called only if the shop has had incoming
-   * units.
+   * may omit orders that have {@link #waitingUnits}. Called only if {@link #mayHaveWaitingUnits}.
    */
   default List<OrderRows> ordersExceptWaiting(OrderFilter filter, Keyset keyset) {
     return orders(filter, keyset);

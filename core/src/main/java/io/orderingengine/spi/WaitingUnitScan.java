@@ -27,28 +27,44 @@ record WaitingUnitScan(StoreQueries queries) {
                     Collectors.mapping(OrderItemRow::id, Collectors.toCollection(HashSet::new))));
     List<WaitingUnits> waiting = new ArrayList<>();
     RowIds options = RowIds.of(itemsByOption.keySet(), id -> id);
-    for (IncomingStockRow incoming : queries.findByKeys(Table.INCOMING_STOCK, options)) {
-      long id = incoming.productDetailId();
-      ProductOptionRow option = Objects.requireNonNull(queries.find(Table.PRODUCT_OPTIONS, id));
-      addNewest(id, incoming.lack(option), Objects.requireNonNull(itemsByOption.get(id)), waiting);
-      if (!option.equals(queries.find(Table.PRODUCT_OPTIONS, id))
-          || !incoming.equals(queries.find(Table.INCOMING_STOCK, incoming.id()))) {
-        throw new StoreConflictException("option " + id + " changed while it was read");
+    RowIds withIncoming =
+        RowIds.of(
+            queries.findByKeys(Table.INCOMING_STOCK, options), IncomingStockRow::productDetailId);
+    for (ProductOptionRow option : queries.find(Table.PRODUCT_OPTIONS, options)) {
+      if (option.shortage() != null || withIncoming.indexOf(option.id()) >= 0) {
+        addWaiting(option.id(), Objects.requireNonNull(itemsByOption.get(option.id())), waiting);
       }
     }
     return waiting;
+  }
+
+  /** Every change of the incoming units also changes the option, so one check covers both. */
+  private void addWaiting(long optionId, Set<Long> items, List<WaitingUnits> waiting) {
+    ProductOptionRow option = Objects.requireNonNull(queries.find(Table.PRODUCT_OPTIONS, optionId));
+    IncomingStockRow incoming = queries.find(Table.INCOMING_STOCK.key(optionId));
+    long lack = (incoming == null ? 0 : incoming.units()) + uncovered(option);
+    addNewest(optionId, lack, items, waiting);
+    requireUnchanged(option);
   }
 
   List<WaitingUnits> missing(long optionId) {
     List<WaitingUnits> missing = new ArrayList<>();
     ProductOptionRow option = queries.find(Table.PRODUCT_OPTIONS, optionId);
     if (option != null && option.shortage() != null) {
-      addNewest(optionId, option.shortage() - option.stock(), /* unseen= */ null, missing);
-      if (!option.equals(queries.find(Table.PRODUCT_OPTIONS, optionId))) {
-        throw new StoreConflictException("option " + optionId + " changed while it was read");
-      }
+      addNewest(optionId, uncovered(option), /* unseen= */ null, missing);
+      requireUnchanged(option);
     }
     return missing;
+  }
+
+  private static long uncovered(ProductOptionRow option) {
+    return Objects.requireNonNullElse(option.shortage(), 0L) - option.stock();
+  }
+
+  private void requireUnchanged(ProductOptionRow option) {
+    if (!option.equals(queries.find(Table.PRODUCT_OPTIONS, option.id()))) {
+      throw new StoreConflictException("option " + option.id() + " changed while it was read");
+    }
   }
 
   /**

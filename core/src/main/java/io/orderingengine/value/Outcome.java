@@ -106,7 +106,8 @@ public sealed interface Outcome<T> {
    *
    * <p>Recording a payment event that the ledger already has is also a replay. So a webhook can be
    * a replay although you have never received it before: maintenance may have fetched the same
-   * event from the provider a moment earlier.
+   * event from the provider a moment earlier. So is a stock count that is ignored, because the
+   * option already has that count or a newer one.
    *
    * <p>A replay equals the outcome of a first success with the same value. Only this instance and
    * the results of {@link #map} have the flag; a copy does not.

@@ -91,6 +91,24 @@ public abstract class CouponChangesContract extends AbstractLedgerContract {
   }
 
   @Test
+  void couponWithoutDiscountNeedsACartThatReplacesTheOrder() {
+    CouponId campaign = engine.coupons().create(NewCoupon.withoutDiscount(2)).orElseThrow().id();
+    var orders = engine.orders();
+    var rejection = new CouponNotChangeable(order, CouponNotChangeable.Cause.NO_DISCOUNT);
+
+    assertRejected(() -> orders.claimCoupon(order, campaign), rejection);
+    IssuedCouponId mine = engine.coupons().issue(campaign, ada).orElseThrow().id();
+    assertRejected(() -> orders.applyCoupon(order, mine), rejection);
+    assertRejected(() -> orders.payWithCoupon(order, mine, "pay"), rejection);
+
+    Checkout cart = cart(ada, mug, 1).coupon(mine).addDiscount(Money.of(1));
+    Order next = orders.place(cart.replacing(order)).orElseThrow();
+    assertThat(orders.applyCoupon(next.id(), mine).orElseThrow()).isEqualTo(next);
+    assertThat(orders.payWithCoupon(next.id(), mine, "pay").orElseThrow().issuedCouponId())
+        .isEqualTo(mine);
+  }
+
+  @Test
   void replacedCouponIsReleasedAndNewCouponIsUsed() {
     IssuedCouponId first = issued(ada, 100);
     CouponId campaign = coupon(200, 1);

@@ -14,6 +14,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.coupon.TooFewCoupons;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
@@ -24,6 +25,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a coupon's discount, minimum order amount, end date and quantity. */
@@ -152,7 +154,11 @@ public abstract class CouponTermsContract extends StoreContract {
     assertThat(more.remaining()).isEqualTo(3);
     assertThat(more.openingQuantity()).isEqualTo(4);
     engine.coupons().issue(coupon, user(0)).orElseThrow();
-    Coupon none = engine.coupons().addQuantity(coupon, -9).orElseThrow();
+    for (long tooMany : new long[] {-3, -7, Long.MIN_VALUE}) {
+      assertRejected(
+          () -> engine.coupons().addQuantity(coupon, tooMany), new TooFewCoupons(coupon, 2));
+    }
+    Coupon none = engine.coupons().addQuantity(coupon, -2).orElseThrow();
     assertThat(none.remaining()).isZero();
     assertThat(none.openingQuantity()).isEqualTo(2);
     UserId late = user(0);
@@ -163,6 +169,18 @@ public abstract class CouponTermsContract extends StoreContract {
     CouponId unknown = CouponId.of(Long.MAX_VALUE);
     assertRejected(() -> engine.coupons().addQuantity(unknown, 1), new CouponNotFound(unknown));
     assertRejected(() -> engine.coupons().stop(unknown), new CouponNotFound(unknown));
+  }
+
+  @Test
+  @Tag("storage")
+  void removalThatAnIssueOvertakesIsRejected() {
+    CouponId coupon = coupon(5, 2);
+    UserId ada = user(0);
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextCommit(() -> engine.coupons().issue(coupon, ada).orElseThrow());
+
+    assertThat(engine(interleaving, clock).coupons().addQuantity(coupon, -2).rejection())
+        .contains(new TooFewCoupons(coupon, 1));
   }
 
   @Test

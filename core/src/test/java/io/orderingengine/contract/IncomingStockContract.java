@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.NotOnHand;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
@@ -120,7 +121,7 @@ public abstract class IncomingStockContract extends StoreContract {
   }
 
   @Test
-  void onlyTheLinesOfOptionsWithIncomingUnitsWait() {
+  void onlyTheLinesThatTheShelfCannotFillWait() {
     ProductOptionId shirt = option(20, 1);
     ProductOptionId single = option(5, 0);
     engine.catalog().adjustIncoming(single, 2, key()).orElseThrow();
@@ -129,10 +130,55 @@ public abstract class IncomingStockContract extends StoreContract {
     engine.catalog().adjustStock(single, 1).orElseThrow();
     engine.catalog().setStockOnHand(shirt, 0).orElseThrow();
 
-    assertThat(engine.orders().waitingUnits(mixed)).isEqualTo(Map.of(lp, 2L));
+    assertThat(engine.orders().waitingUnits(mixed)).isEqualTo(Map.of(lp, 2L, shirt, 1L));
     engine.orders().ship(mixed, NewShipment.of(single, 1), key()).orElseThrow();
     assertThat(waiting(mixed, later, OrderId.of(999_999))).containsOnly(mixed, later);
     assertThat(engine.orders().waitingUnits(OrderId.of(999_999))).isEmpty();
+  }
+
+  @Test
+  void unitsThatHaveNotArrivedCannotBeRemoved() {
+    Catalog catalog = engine.catalog();
+    buy(4);
+    assertRejected(() -> catalog.compareAndSetStock(lp, 6, 0), new NotOnHand(lp, 6, 0));
+    assertRejected(() -> catalog.adjustStock(lp, -1), new NotOnHand(lp, 1, 0));
+    assertThat(new NotOnHand(lp, 6, 0).message()).contains("setStockLevel");
+
+    book(3);
+    assertRejected(() -> catalog.adjustStock(lp, -4, key()), new NotOnHand(lp, 4, 3));
+    catalog.adjustStock(lp, -1).orElseThrow();
+    catalog.compareAndSetStock(lp, 5, 3).orElseThrow();
+    assertLevel(0, 7, 3, 0);
+
+    catalog.setStockLevel(lp, 0, 4, null).orElseThrow();
+    assertLevel(0, 4, 0, 0);
+  }
+
+  @Test
+  void twoCallersCannotRemoveTheSameUnit() {
+    for (boolean isReserved : List.of(false, true)) {
+      lp = option(10, 1);
+      announce(10);
+      if (isReserved) {
+        buy(2);
+      }
+
+      var slow = overtakenBy(() -> book(-1)).catalog().adjustStock(lp, -1);
+
+      assertThat(slow.rejection()).contains(new NotOnHand(lp, 1, 0));
+    }
+  }
+
+  @Test
+  void saleDuringARemovalDoesNotHideTheUnitsOnHand() {
+    book(1);
+    buy(2);
+    var interleaving = new InterleavingStore(store);
+    interleaving.beforeNextQuery("stock", () -> buy(3));
+
+    engine(interleaving, clock).catalog().adjustStock(lp, -1).orElseThrow();
+
+    assertLevel(0, 9, 4, 0);
   }
 
   @Test

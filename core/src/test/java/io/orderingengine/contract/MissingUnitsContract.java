@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.ConflictingCount;
 import io.orderingengine.catalog.CountTooOld;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
@@ -17,7 +18,11 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
@@ -121,6 +126,114 @@ public abstract class MissingUnitsContract extends StoreContract {
     assertLevel(4, 0, 0, 0);
     assertThat(ready(OrderQuery.all(), PageRequest.oldestFirst(9))).containsExactly(oldest, middle);
     assertThat(engine.orders().missingUnits(ProductOptionId.of(999_999))).isEmpty();
+  }
+
+  @Test
+  void shortageMakesOrdersWaitInAShopWithoutIncomingUnits() {
+    ProductOptionId mug = option(5, 9);
+    book(5);
+    List<OrderId> five = Stream.generate(() -> buy(1)).limit(5).toList();
+    OrderId other = buy(cart(ada, mug, 1));
+
+    engine.catalog().setStockOnHand(lp, 4).orElseThrow();
+
+    assertThat(engine.orders().waitingForStock(five)).containsOnly(five.get(4));
+    assertThat(engine.orders().waitingUnits(five.get(4))).isEqualTo(Map.of(lp, 1L));
+    for (int size : List.of(1, 2, 100)) {
+      assertThat(ready(OrderQuery.all(), PageRequest.oldestFirst(size)))
+          .containsExactly(five.get(0), five.get(1), five.get(2), five.get(3), other);
+      assertThat(ready(OrderQuery.all(), PageRequest.newestFirst(size)))
+          .containsExactly(other, five.get(3), five.get(2), five.get(1), five.get(0));
+    }
+    book(1);
+    assertThat(ready(OrderQuery.all(), PageRequest.oldestFirst(2))).hasSize(6);
+  }
+
+  /** An import stores a negative stock as a shortage without a count version. */
+  @Test
+  void storedShortageMakesOrdersWait() {
+    book(2);
+    OrderId first = buy(1);
+    OrderId second = buy(1);
+    ProductOptionRow row = store.queries().find(Table.PRODUCT_OPTIONS, lp.value());
+    store.commit(Changes.builder().update(Table.PRODUCT_OPTIONS, row, row.withShortage(1)).build());
+
+    assertThat(ready(OrderQuery.all(), PageRequest.newestFirst(1))).containsExactly(first);
+    assertThat(engine.orders().waitingForStock(List.of(first, second))).containsOnly(second);
+
+    store.commit(Changes.builder().update(Table.PRODUCT_OPTIONS, row.withShortage(1), row).build());
+  }
+
+  @Test
+  void correctionWithTheSameTimeIsRejectedUntilItHasALaterOne() {
+    Catalog catalog = engine.catalog();
+    Instant written = tick();
+    tick();
+    set(engine, 10, 6, written);
+    var conflict = new ConflictingCount(lp, written);
+
+    assertRejected(() -> catalog.setStockLevel(lp, 4, 6, written), conflict);
+    assertRejected(() -> catalog.setStockLevel(lp, 10, 7, written), conflict);
+    assertRejected(() -> catalog.setStockOnHand(lp, 4, written), conflict);
+
+    set(engine, 4, 6, written.plusMillis(1));
+    assertLevel(4, 6, 10, 0);
+  }
+
+  @Test
+  void fileThatContradictsACountWithoutATimeIsRejected() {
+    Catalog catalog = engine.catalog();
+    Instant now = tick();
+    set(10, 6);
+
+    assertRejected(() -> catalog.setStockOnHand(lp, 4, now), new ConflictingCount(lp, now));
+    assertRejected(() -> catalog.setStockLevel(lp, 10, 5, now), new ConflictingCount(lp, now));
+    assertThat(catalog.setStockLevel(lp, 10, 6, now).wasReplayed()).isTrue();
+  }
+
+  @Test
+  void onlyOneOfTwoFilesWithTheSameTimeTakesEffect() {
+    Catalog catalog = engine.catalog();
+    Instant written = tick();
+
+    Outcome<StockLevel> slow =
+        overtakenBy(() -> catalog.setStockOnHand(lp, 10, written).orElseThrow())
+            .catalog()
+            .setStockOnHand(lp, 4, written);
+
+    assertThat(slow.rejection()).contains(new ConflictingCount(lp, written));
+    assertLevel(10, 0, 10, 0);
+  }
+
+  @Test
+  void ignoredFileIsAReplayWhateverHasHappenedSince() {
+    Catalog catalog = engine.catalog();
+    assertThat(catalog.setStockOnHand(lp, 9, START.minusSeconds(1)).wasReplayed())
+        .as("older than the option")
+        .isTrue();
+    Instant earlier = tick();
+    assertThat(catalog.setStockLevel(lp, 1, 1, earlier).wasReplayed()).isFalse();
+    Instant ahead = tick().plusSeconds(60);
+    assertThat(catalog.setStockLevel(lp, 4, 6, ahead).wasReplayed()).isFalse();
+    engine.orders().ship(buy(3)).orElseThrow();
+    catalog.adjustIncoming(lp, -2, "fewer").orElseThrow();
+
+    assertThat(catalog.setStockLevel(lp, 4, 6, ahead).wasReplayed()).as("repeated").isTrue();
+    assertThat(catalog.setStockLevel(lp, 9, 9, earlier).wasReplayed()).as("older").isTrue();
+    clock.advance(Duration.ofDays(8));
+    assertThat(catalog.setStockLevel(lp, 4, 6, ahead).wasReplayed()).as("much later").isTrue();
+    assertLevel(1, 4, 5, 0);
+  }
+
+  @Test
+  void feedKeepsOnlyTheKeyOfItsLastFile() {
+    for (int file = 1; file <= 3; file++) {
+      set(engine, file, file, tick());
+    }
+
+    assertThat(store.queries().keys(Instant.EPOCH, tick(), 99))
+        .filteredOn(key -> key.command().equals("count-stock"))
+        .hasSize(1);
   }
 
   @Test

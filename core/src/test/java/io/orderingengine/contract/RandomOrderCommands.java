@@ -206,7 +206,7 @@ final class RandomOrderCommands {
     for (Line line : order.lines) {
       if (restocks) {
         line.shelf.move(line.withCustomer());
-      } else {
+      } else if (!order.hasShipped()) { // of a partly shipped order, only the parcels are lost
         line.shelf.writeOff(line.toShip(), now);
       }
     }

@@ -263,14 +263,19 @@ final class InMemoryQueries implements StoreQueries, HeapData {
 
   @Override
   public List<OrderRows> ordersExceptWaiting(OrderFilter filter, Keyset keyset) {
-    List<OrderRows> all =
-        orders(filter, new Keyset(keyset.newestFirst(), keyset.after(), Integer.MAX_VALUE));
+    List<OrderRows> plain = orders(filter, keyset);
+    if (withoutWaiting(plain).size() == plain.size()) {
+      return plain;
+    }
+    var all = new Keyset(keyset.newestFirst(), keyset.after(), Integer.MAX_VALUE);
+    return withoutWaiting(orders(filter, all)).stream().limit(keyset.limit()).toList();
+  }
+
+  private List<OrderRows> withoutWaiting(List<OrderRows> orders) {
     RowIds waiting =
-        RowIds.of(waitingUnits(RowIds.of(all, rows -> rows.order().id())), WaitingUnits::orderId);
-    return all.stream()
-        .filter(rows -> waiting.indexOf(rows.order().id()) < 0)
-        .limit(keyset.limit())
-        .toList();
+        RowIds.of(
+            waitingUnits(RowIds.of(orders, rows -> rows.order().id())), WaitingUnits::orderId);
+    return orders.stream().filter(rows -> waiting.indexOf(rows.order().id()) < 0).toList();
   }
 
   private @Nullable StockMovements stockSinceByScan(long optionId, Instant since) {

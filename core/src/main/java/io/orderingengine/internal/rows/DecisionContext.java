@@ -144,6 +144,10 @@ public final class DecisionContext implements Rows {
     changes.insert(table, row);
   }
 
+  public <R> void delete(Table<R> table, R row) {
+    changes.delete(table, row);
+  }
+
   public <R extends Row> void update(Table<R> table, R before, R after) {
     changes.update(table, before, after);
   }

@@ -4,9 +4,11 @@ import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +114,35 @@ public final class IncomingStock {
       stock.context().guard(TABLE, row);
     }
     return arrived;
+  }
+
+  /**
+   * Returns how many of the wanted units the shelf can give up, or asks for the reserved units and
+   * returns null. The command must have checked the stock, which is enough if nothing is incoming.
+   * Sales do not change the units on hand, so the answer holds until the count version changes.
+   */
+  public @Nullable Long claimFromShelf(long wanted) {
+    if (units() == 0) {
+      return wanted;
+    }
+    ProductOptionRow option = stock.row();
+    long onHand = StockEditor.onHand(new StockRows(option, /* reserved= */ 0), units());
+    if (onHand < wanted) {
+      StockRows rows =
+          stock
+              .context()
+              .later()
+              .lookUp(
+                  List.of(
+                      StockRows.class, option.id(), Objects.requireNonNull(option.countVersion())),
+                  queries -> Objects.requireNonNull(queries.stock(option.id())));
+      if (rows == null) {
+        return null;
+      }
+      onHand = StockEditor.onHand(rows, units());
+    }
+    add(0); // conflicts with another removal of these very units
+    return Math.max(0, Math.min(wanted, onHand));
   }
 
   private void add(long units) {

@@ -1,7 +1,6 @@
 package io.orderingengine.internal.rows;
 
 import io.orderingengine.spi.SettingRow;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 
 /** A {@code setting} row that the first command of a feature inserts for the whole shop. */
@@ -13,7 +12,7 @@ public enum ShopSetting {
   REFUND_TRACKING(SettingRow.REFUND_TRACKING, "refund tracking"),
   /** Inserted with the first reduction or refunded fee. The previous release's audit reads it. */
   REFUND_PARTS(SettingRow.REFUND_PARTS, "refund parts"),
-  /** Inserted with the first incoming units. Other shops skip the search for waiting orders. */
+  /** Inserted with the first incoming units. Without it, only a shortage makes orders wait. */
   INCOMING_STOCK(SettingRow.INCOMING_STOCK, "incoming stock");
 
   private final long id;
@@ -26,10 +25,6 @@ public enum ShopSetting {
 
   public long id() {
     return id;
-  }
-
-  public boolean isStored(StoreQueries queries) {
-    return queries.find(Table.SETTINGS, id) != null;
   }
 
   /** Inserts the row if it is missing. The command must have read it. */

@@ -106,7 +106,10 @@ final class CouponRules {
     if (c.coupons() > Long.MAX_VALUE - coupon.opening) {
       return ResultFormat.rejection("AMOUNT_OUT_OF_RANGE", "quantity", c.coupons());
     }
-    long difference = Math.max(c.coupons(), -coupon.quantity);
+    long difference = c.coupons();
+    if (coupon.quantity + difference < 0) {
+      return ResultFormat.rejection("TOO_FEW_COUPONS", coupon.id, coupon.quantity);
+    }
     coupon.quantity += difference;
     coupon.opening += difference;
     coupon.modified = model.modified(coupon.modified);

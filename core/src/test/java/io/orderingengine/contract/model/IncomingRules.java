@@ -42,9 +42,7 @@ record IncomingRules(ReferenceModel model) {
 
   /** Returns the order's unshipped units of an option that the shelf holds. */
   long ready(Order order, Option option) {
-    return option.incoming == null
-        ? unshipped(order, option)
-        : share(onHand(option), order, option);
+    return share(onHand(option), order, option);
   }
 
   private long share(long supply, Order order, Option option) {

@@ -58,6 +58,10 @@ record Shopkeeper(SmallShop shop) {
             || shop.stock().available()
                 <= Math.max(0, warehouse.shelf + warehouse.expected - warehouse.toPack),
         "no more is for sale than is on the shelf or expected");
+    shop.require(
+        !shop.orders.missingUnits(shop.mug).containsKey(shop.id)
+            || !has(shop.orders.readyToShip(OrderQuery.all(), PAGE)),
+        "an order that misses units is not ready");
     if (shop.cart == Cart.PRE_ORDER && !warehouse.hasLosses) {
       shop.require(
           shop.orders.waitingUnits(shop.id).getOrDefault(shop.mug, 0L)

@@ -1,10 +1,11 @@
 package io.orderingengine.jdbi.query;
 
-import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.SettingRow;
+import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.WaitingUnits;
 import java.time.Instant;
@@ -15,11 +16,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 
-/** Finds {@link WaitingUnits}. The formula of the lack mirrors {@link IncomingStockRow#lack}. */
+/**
+ * Finds {@link WaitingUnits}. The formula of the lack mirrors {@link StoreQueries#waitingUnits}.
+ */
 record WaitingQueries(SelectRunner runner) {
-  private static final String LACK = "s.units + COALESCE(t.shortage, 0) - t.stock";
+  private static final String LACK = "COALESCE(s.units, 0) + COALESCE(t.shortage, 0) - t.stock";
 
   private record Item(long orderId, long units, long lack) {}
+
+  /** Reads the setting and the index of shortages in one statement. */
+  boolean arePossible() {
+    String sql =
+        ("SELECT 1 FROM %1$s AS s WHERE s.id = ?%2$s UNION ALL"
+                + " (SELECT 1 FROM %3$s AS t WHERE t.shortage > 0%2$s ORDER BY t.created_at, t.id%4$s)")
+            .formatted(
+                runner.name(Table.SETTINGS),
+                runner.syntax.noCacheCondition(),
+                runner.name(Table.PRODUCT_OPTIONS),
+                runner.syntax.nthRowClause(1));
+    return !runner.list(sql, List.of(SettingRow.INCOMING_STOCK), (row, context) -> true).isEmpty();
+  }
 
   /** Returns the waiting units of the orders that have these items. */
   List<WaitingUnits> among(List<OrderItemRow> items) {
@@ -78,19 +94,18 @@ record WaitingQueries(SelectRunner runner) {
             runner.name(Table.ORDERS),
             runner.join(Table.ORDER_ITEMS, "i", "order_id", "o.id"),
             runner.join(Table.PRODUCT_OPTIONS, "t", "id", "i.product_detail_id"),
-            runner.syntax.outerJoinClause(
-                runner.name(Table.INCOMING_STOCK),
-                "s",
-                "s.product_detail_id = t.id",
-                /* isById= */ false),
+            incomingIfAny(),
             StockQueries.UNSHIPPED.replace("t.", "o."),
             runner.syntax.noCacheCondition());
   }
 
   private String optionsWithIncoming() {
-    return runner.name(Table.PRODUCT_OPTIONS)
-        + " AS t"
-        + runner.join(Table.INCOMING_STOCK, "s", "product_detail_id", "t.id");
+    return runner.name(Table.PRODUCT_OPTIONS) + " AS t" + incomingIfAny();
+  }
+
+  private String incomingIfAny() {
+    return runner.syntax.outerJoinClause(
+        runner.name(Table.INCOMING_STOCK), "s", "s.product_detail_id = t.id", /* isById= */ false);
   }
 
   private List<Map.Entry<Long, Long>> lacks(RowIds options) {

@@ -269,6 +269,7 @@ class IndexUsageTest {
     queries.findByKeys(Table.STORE_CREDITS, RowIds.of(id, id + 1));
     queries.findByKeys(Table.COUPON_CLAIMS, RowIds.of(id, id + 1));
     queries.couponProducts(id);
+    queries.mayHaveWaitingUnits();
     queries.waitingUnits(RowIds.of(id, id + 1));
     queries.missingUnits(id);
 

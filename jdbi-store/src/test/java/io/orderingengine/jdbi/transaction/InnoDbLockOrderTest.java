@@ -24,6 +24,7 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -314,6 +315,29 @@ class InnoDbLockOrderTest {
     commitAll();
 
     assertThat(shop.rows(Table.INCOMING_STOCK)).hasSize(2);
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})
+  void feedsSendRepeatedAndNewFilesOfTwoOptions(DatabaseKind kind) {
+    open(kind);
+    Catalog catalog = shop.engine.catalog();
+    var newest = shop.option(0);
+    Instant first = newest.createdAt().plusMillis(1);
+    Map<ProductOptionId, Transaction> feeds = Map.of(newest.id(), begin(), mug, begin());
+    for (ProductOptionId option : feeds.keySet()) {
+      shop.otherProcess.catalog().setStockOnHand(option, 1, first).orElseThrow();
+    }
+
+    for (int file : new int[] {0, 1, 0, 2}) {
+      Instant at = first.plusMillis(file);
+      feeds.forEach(
+          (option, feed) ->
+              feed.run(() -> catalog.setStockOnHand(option, 1 + file, at).orElseThrow()));
+    }
+    commitAll();
+
+    assertThat(feeds.keySet())
+        .allSatisfy(id -> assertThat(catalog.stockLevel(id).orElseThrow().onHand()).isEqualTo(3));
   }
 
   @OnEachDatabase({MARIADB, MYSQL_PLAIN_URL})

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.Catalog;
+import io.orderingengine.catalog.ConflictingCount;
+import io.orderingengine.catalog.NotOnHand;
+import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.exception.HostTransactionLostException;
@@ -17,7 +20,9 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -133,6 +138,49 @@ class JoinedIncomingStockTest {
           () -> shop.engine.catalog().setStockLevel(lp, 1, 500, null).orElseThrow());
 
       assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 1, 0, 501, 0));
+    }
+  }
+
+  @OnEachDatabase
+  void unitThatWasRemovedAfterTheSnapshotIsNotRemovedAgain(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Catalog other = shop.otherProcess.catalog();
+      ProductOptionId lp = shop.option(1).id();
+      other.adjustIncoming(lp, 9, "po").orElseThrow();
+      shop.otherProcess.orders().checkout(Checkout.by(shop.user(999)).item(lp, 2)).orElseThrow();
+
+      Outcome<?> second =
+          shop.after(
+              () -> other.adjustStock(lp, -1).orElseThrow(),
+              () -> shop.engine.catalog().adjustStock(lp, -1));
+
+      assertThat(second.rejection()).contains(new NotOnHand(lp, 1, 0));
+    }
+  }
+
+  @OnEachDatabase
+  void fileIsComparedWithOneThatCameAfterTheSnapshot(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Catalog mine = shop.engine.catalog();
+      Catalog other = shop.otherProcess.catalog();
+      ProductOption lp = shop.option(1);
+      Instant first = lp.createdAt().plusMillis(1);
+      Instant second = first.plusMillis(1);
+
+      Outcome<?> correction =
+          shop.after(
+              () -> other.setStockLevel(lp.id(), 10, 5, first).orElseThrow(),
+              () -> mine.setStockLevel(lp.id(), 4, 5, first));
+      Outcome<?> duplicate =
+          shop.after(
+              () -> {
+                other.setStockLevel(lp.id(), 4, 5, second).orElseThrow();
+                other.adjustIncoming(lp.id(), -1, "fewer").orElseThrow();
+              },
+              () -> mine.setStockLevel(lp.id(), 4, 5, second));
+
+      assertThat(correction.rejection()).contains(new ConflictingCount(lp.id(), first));
+      assertThat(duplicate.wasReplayed()).isTrue();
     }
   }
 

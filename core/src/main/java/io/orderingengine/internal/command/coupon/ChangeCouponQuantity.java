@@ -2,6 +2,7 @@ package io.orderingengine.internal.command.coupon;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.TooFewCoupons;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
@@ -11,10 +12,7 @@ import io.orderingengine.spi.CouponRow;
 import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 
-/**
- * Increases or decreases the number of coupons that can be issued. The remaining quantity never
- * falls below zero.
- */
+/** Increases or decreases the number of coupons that can be issued. */
 public record ChangeCouponQuantity(CouponId id, long coupons)
     implements CouponCommand, IdempotentCommand<Coupon> {
   @Override
@@ -32,12 +30,10 @@ public record ChangeCouponQuantity(CouponId id, long coupons)
     if (coupons > 0 && coupons > Long.MAX_VALUE - row.openingQuantity()) {
       return Decision.reject(new AmountOutOfRange("quantity", Money.of(coupons)));
     }
-    long difference = Math.max(coupons, -row.quantity());
+    if (coupons < -row.quantity()) {
+      return Decision.reject(new TooFewCoupons(id, row.quantity()));
+    }
     return update(
-        row,
-        row.extended(difference, context.now()),
-        EventType.COUPON_EXTENDED,
-        difference,
-        context);
+        row, row.extended(coupons, context.now()), EventType.COUPON_EXTENDED, coupons, context);
   }
 }

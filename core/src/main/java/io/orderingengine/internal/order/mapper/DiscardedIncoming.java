@@ -6,6 +6,7 @@ import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IncomingStock;
 import io.orderingengine.internal.rows.StockEditor;
+import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
@@ -71,7 +72,9 @@ record DiscardedIncoming(OrderRows order, DecisionContext context) {
         .lookUp(
             List.of(WaitingUnits.class, options, counts),
             queries -> {
-              if (IncomingStock.find(ids, queries).isEmpty()) {
+              RowIds withIncoming =
+                  RowIds.of(IncomingStock.find(ids, queries), IncomingStockRow::productDetailId);
+              if (withIncoming.isEmpty()) {
                 return List.<WaitingUnits>of();
               }
               if (!seesCounts) {
@@ -79,7 +82,7 @@ record DiscardedIncoming(OrderRows order, DecisionContext context) {
                     new StoreConflictException("a stock count is newer than the snapshot"));
               }
               return queries.waitingUnits(RowIds.of(order.order().id())).stream()
-                  .filter(each -> options.contains(each.optionId()))
+                  .filter(each -> withIncoming.indexOf(each.optionId()) >= 0)
                   .toList();
             },
             found -> {

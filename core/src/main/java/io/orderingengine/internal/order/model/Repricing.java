@@ -46,7 +46,14 @@ final class Repricing {
       return new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS);
     }
     coupon = id;
-    return id == null ? null : price.applyCoupon(id, coupons.find(id.value()), order.userId(), now);
+    if (id == null) {
+      return null;
+    }
+    CustomerCoupon next = coupons.find(id.value());
+    Rejection unusable = price.applyCoupon(id, next, order.userId(), now);
+    return unusable != null || Objects.requireNonNull(next).hasDiscount()
+        ? unusable
+        : new CouponNotChangeable(order.id(), CouponNotChangeable.Cause.NO_DISCOUNT);
   }
 
   private boolean hasUnknownDiscounts() {

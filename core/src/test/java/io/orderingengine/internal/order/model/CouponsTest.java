@@ -187,10 +187,15 @@ class CouponsTest {
   void couponWithoutDiscountIsNeverRemovedOrReplaced() {
     issue(COUPON, off(0));
     var rejection = new CouponNotChangeable(ID, CouponNotChangeable.Cause.UNKNOWN_DISCOUNTS);
+    placed().withCoupon().rejects(this::remove, rejection).rejects(this::applyOther, rejection);
+  }
+
+  @Test
+  void couponWithoutDiscountIsNeverAppliedLater() {
+    issue(OTHER, off(0));
     placed()
-        .accepts(o -> o.applyCoupon(COUPON, issued::get))
-        .rejects(this::remove, rejection)
-        .rejects(this::applyOther, rejection);
+        .rejects(
+            this::applyOther, new CouponNotChangeable(ID, CouponNotChangeable.Cause.NO_DISCOUNT));
   }
 
   @Test

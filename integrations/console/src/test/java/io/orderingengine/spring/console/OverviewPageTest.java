@@ -207,12 +207,15 @@ final class OverviewPageTest {
   void overviewTilesAreLinkedToDetailLists() throws Exception {
     Order paid = console.engine.orders().checkout(cart("S", 3)).orElseThrow();
     console.engine.catalog().setStockOnHand(shirt.option("S").id(), 1).orElseThrow();
+    Order ready = console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     Order unpaid = console.engine.orders().place(cart("M", 2)).orElseThrow();
     console.advanceTime(Duration.ofDays(2));
 
     assertThat(console.text(""))
-        .contains("|To ship|1|", "|Overdue orders|1|", "|Stock shortages|1|");
-    assertThat(console.text(listOf("To ship"))).contains("|" + paid.id() + "|");
+        .contains(
+            "|To ship|1|", "|Waiting for stock|1|", "|Overdue orders|1|", "|Stock shortages|1|");
+    assertThat(console.text(listOf("To ship"))).contains("|" + ready.id() + "|");
+    assertThat(console.text(listOf("Waiting for stock"))).contains("|" + paid.id() + "|");
     assertThat(console.text(listOf("Overdue orders")))
         .contains("|" + unpaid.id() + "|", "Shirt, M|10|");
     assertThat(console.text(listOf("Stock shortages")))

@@ -81,6 +81,23 @@ final class ShortagePagesTest {
   }
 
   @Test
+  void orderThatACountHasMissedLeavesTheListAndTheSlips() throws Exception {
+    Stream.generate(() -> paid(1)).limit(5).forEach(order -> {});
+    count(4);
+    String filled = "|" + orders.get(3).id() + "|";
+    String missed = "|" + orders.get(4).id() + "|";
+
+    String list = shop.loadedPage("orders?state=AWAITING_SHIPMENT");
+
+    assertThat(textOf(list)).contains("Orders to ship: 4|", filled).doesNotContain(missed);
+    assertThat(textOf(shop.loadedPage(linkOf(list, "Packing slips")))).contains("Ship 4 orders");
+    assertThat(textOf(shop.overview())).contains("|To ship|4|", "|Waiting for stock|1|");
+    assertThat(textOf(shop.loadedPage(linkOf(list, "Waiting for stock"))))
+        .contains(missed)
+        .doesNotContain(filled);
+  }
+
+  @Test
   void shortPrintRunRefundsItsMissingUnitsAndKeepsTheDeliveryOfAnOrderThatShips() throws Exception {
     announce(340);
     Checkout two = Checkout.by(ada).item(lp, 2).addFee(Money.of(4_90));

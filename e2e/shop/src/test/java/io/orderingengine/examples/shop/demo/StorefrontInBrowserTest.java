@@ -228,14 +228,14 @@ final class StorefrontInBrowserTest {
     click(".search button", "Page 1 of 1");
     click("#products a", "Ships later");
     look("pre-order-product");
-    click("#add", "Pre-order: ships later");
+    click("#add", "This item ships later");
     look("pre-order-cart");
     click("#to-checkout", "Delivery address");
-    assertThat(visit.find("main").getText()).contains("Pre-order: ships later");
+    assertThat(visit.find("main").getText()).contains("This item ships later");
     ADDRESS.forEach((name, text) -> visit.find("main [name=" + name + "]").sendKeys(text));
     look("pre-order-checkout");
     click("#place", "We hold your items");
-    assertThat(visit.find("main").getText()).contains("Pre-order: ships later");
+    assertThat(visit.find("main").getText()).contains("This item ships later");
     look("pre-order");
 
     Catalog catalog = visit.bean(OrderingEngine.class).catalog();
