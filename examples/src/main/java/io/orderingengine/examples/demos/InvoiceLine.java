@@ -28,30 +28,41 @@ record InvoiceLine(
   /**
    * Parses a CSV row.
    *
-   * @throws IllegalArgumentException if the quantity or the price is not a number
-   * @throws ArithmeticException if the quantity is not a whole number
+   * @throws IllegalArgumentException if the quantity or the price is not a number, or the row is
+   *     too wide
    * @throws DateTimeException if the date is invalid
    */
   static InvoiceLine of(
       CSVRecord row, CsvSheet sheet, InvoiceNumberParser numbers, InvoiceDateParser dates) {
+    if (sheet.isTooWide(row)) {
+      throw new IllegalArgumentException(
+          "has more cells than the header; put values that contain the delimiter in quotes");
+    }
     return new InvoiceLine(
         row.getRecordNumber(),
         id(sheet.get(row, Field.INVOICE)),
         sheet.get(row, Field.STOCK_CODE),
-        number(Field.QUANTITY, row, sheet, numbers).longValueExact(),
+        units(number(Field.QUANTITY, row, sheet, numbers)),
         dates.parse(sheet.get(row, Field.DATE)),
         number(Field.PRICE, row, sheet, numbers),
         id(sheet.get(row, Field.CUSTOMER)));
   }
 
+  private static long units(BigDecimal quantity) {
+    try {
+      return quantity.longValueExact();
+    } catch (ArithmeticException fraction) {
+      throw new IllegalArgumentException("Quantity is not a whole number: " + quantity, fraction);
+    }
+  }
+
   private static BigDecimal number(
       Field field, CSVRecord row, CsvSheet sheet, InvoiceNumberParser numbers) {
     String text = sheet.get(row, field);
-    try {
-      return numbers.parse(text);
-    } catch (NumberFormatException none) {
-      throw new IllegalArgumentException(field + " is not a number: '" + text + "'", none);
-    }
+    return numbers
+        .parse(text)
+        .orElseThrow(
+            () -> new IllegalArgumentException(field + " is not a number: '" + text + "'"));
   }
 
   /**
@@ -72,10 +83,14 @@ record InvoiceLine(
     if (price.signum() <= 0) {
       return "no price";
     }
-    if (price.stripTrailingZeros().scale() > 2) {
+    if (hasFractionOfPenny()) {
       return "price has over two decimals";
     }
     return units == 0 || (units < 0) != isCreditNote() ? "invalid quantity" : null;
+  }
+
+  boolean hasFractionOfPenny() {
+    return price.signum() > 0 && price.stripTrailingZeros().scale() > 2;
   }
 
   boolean isCreditNote() {

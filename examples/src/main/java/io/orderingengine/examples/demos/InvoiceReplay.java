@@ -30,6 +30,7 @@ import java.util.function.Function;
 record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
   private static final String SOLD = "sold";
   private static final String REFUNDED = "refunded";
+  private static final String IGNORED = "ignored: ";
 
   static boolean run(DemoOptions options, PrintStream out) {
     String path = options.text("file");
@@ -60,6 +61,10 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
             "the audit is clean, and the store matches the file: %,.2f sold, %,.2f refunded."
                 .formatted(sold, refunded),
             out);
+    int ignored = file.size() - sales.size() - results.getOrDefault(REFUNDED, List.of()).size();
+    if (ignored > 0) {
+      out.printf("These totals leave out the ignored lines: %,d of %,d.%n", ignored, file.size());
+    }
     ChartWriter.save("replay", () -> InvoiceSalesChart.of(sales, sold), out);
     return right;
   }
@@ -104,10 +109,10 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
 
   private static String result(InvoiceLine line, Set<InvoiceLine> unmatched) {
     if (line.skipReason() != null) {
-      return "ignored: " + line.skipReason();
+      return IGNORED + line.skipReason();
     }
     if (unmatched.contains(line)) {
-      return "ignored: returned, but never sold";
+      return IGNORED + "returned, but never sold";
     }
     return line.isCreditNote() ? REFUNDED : SOLD;
   }
@@ -116,10 +121,16 @@ record InvoiceReplay(InvoiceFile file, int callers, PrintStream out) {
     out.printf("%n%-40s%10s%12s%16s%n", "", "lines", "units", "amount");
     results.forEach((result, lines) -> print(result, lines.size(), lines));
     if (!file.unreadable().isEmpty()) {
-      print("ignored: invalid number or date", file.unreadable().size(), List.of());
+      print(IGNORED + "invalid number or date", file.unreadable().size(), List.of());
     }
     print("in the file", file.size(), file.lines());
     file.reasons().forEach(out::println);
+    results.forEach(
+        (result, lines) -> {
+          if (result.startsWith(IGNORED)) {
+            out.printf("- row %d: %s%n", lines.get(0).number(), result.substring(IGNORED.length()));
+          }
+        });
   }
 
   private void print(String name, int count, List<InvoiceLine> lines) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests parsing of invoice files in the formats that spreadsheets produce. */
 final class InvoiceFileTest {
@@ -76,6 +78,8 @@ final class InvoiceFileTest {
             "American dates", t -> t.replaceAll("2010-12-(\\d\\d) 0(.:..):00", "12/$1/10 $2 AM")),
         Map.entry("ISO dates", t -> t.replace("13 08", "13T08").replace("14 09", "14T09")),
         Map.entry("a stray quote", t -> t.replace("JAM JAR", "\"JAM\" JAR")),
+        Map.entry("a cell of two lines", t -> t.replace("JAM JAR", "\"JAM,\nJAR\"")),
+        Map.entry("a byte order mark", t -> "\uFEFFsep=;\n" + t.replace(',', ';')),
         Map.entry("dates alone", t -> t.replaceAll(" 0\\d:\\d\\d:\\d\\d", "")),
         Map.entry("names of months", t -> t.replaceAll("2010-12-(\\d\\d)", "$1-Dec-2010")),
         Map.entry(
@@ -101,11 +105,121 @@ final class InvoiceFileTest {
     assertThat(file.dateWarning()).isNull();
   }
 
+  private InvoiceFile read(String text) throws Exception {
+    return read(text, StandardCharsets.UTF_8, null);
+  }
+
+  private void assertRejected(String text, String... parts) {
+    assertThatThrownBy(() -> read(text))
+        .isInstanceOf(BadOptionException.class)
+        .hasMessageContainingAll(parts);
+  }
+
+  /** Returns a file with one line for each value, which replaces the text of the first line. */
+  private static String withEach(String text, String values) {
+    List<String> lines = CLEAN.lines().toList();
+    return Stream.of(values.split(" & ", -1))
+        .map(value -> lines.get(1).replace(text, '"' + value + '"'))
+        .collect(Collectors.joining("\n", lines.get(0) + "\n", "\n"));
+  }
+
+  @Test
+  void encodingOfIgnoredColumnsDoesNotMatter() throws Exception {
+    assertThat(parsedValues(read(CLEAN, Charset.forName("windows-1252"), null)))
+        .isEqualTo(parsedValues(read(CLEAN)));
+  }
+
   @ParameterizedTest
-  @CsvSource({"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
-  void allCommonEncodingsGiveSameValues(String encoding) throws Exception {
-    assertThat(parsedValues(read(CLEAN, Charset.forName(encoding), null)))
-        .isEqualTo(parsedValues(read(CLEAN, StandardCharsets.UTF_8, null)));
+  @CsvSource({"UTF-16, 1", "UTF-16LE, 1", "windows-1252, 4"})
+  void valueThatIsNotUtf8IsRejected(String encoding, int row) {
+    assertThatThrownBy(() -> read(CLEAN.replace("22961", "CAFÉ"), Charset.forName(encoding), null))
+        .hasMessageContainingAll("row " + row + ":", "CSV UTF-8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2.550 & 3.390", "2,550 & 3", "2.550 & 1.45 & 1,45", "2.550 & n.a"})
+  void numberWithTwoMeaningsIsRejected(String prices) {
+    assertRejected(withEach("2.55", prices), "row 2: UnitPrice", "2550 or 2.55", "two decimals");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "2.550 & 0.850 | 2.55",
+        "2,550 & 0,850 | 2.55",
+        "1,234 & 2.55 | 1234",
+        "1.234 & 2,55 | 1234",
+        "1.234,5 | 1234.5",
+        "1'234.50 | 1234.5",
+        "1 234,50 € | 1234.5",
+        "6.0 | 6"
+      })
+  void decimalSeparatorFollowsUnambiguousNumbers(String prices, BigDecimal first) throws Exception {
+    assertThat(read(withEach("2.55", prices)).lines().get(0).price()).isEqualByComparingTo(first);
+  }
+
+  /** Without its separator, each number would be 100 times too large. */
+  @ParameterizedTest
+  @ValueSource(strings = {"2,55", "2 55", "2€55"})
+  void otherDecimalSeparatorIsNotDropped(String price) {
+    assertRejected(withEach("2.55", "2.55 & 6.0 & " + price), "row 4: UnitPrice is not a number");
+  }
+
+  @Test
+  void pricesInFractionsOfPenceAreRejected() {
+    assertRejected(withEach("2.55", "2.551 & 0.851"), "row 2: price has over two decimals");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"JAM JAR", "\"JAM, JAR\"", "JAR 7\""})
+  void unclosedQuoteIsRejected(String laterDescription) {
+    String text = CLEAN.replace("CAFÉ SIGN,-6", "\"SIGN,-6").replace("JAM JAR", laterDescription);
+    assertRejected(text, "row 3:", "quote");
+  }
+
+  @Test
+  void unclosedQuoteIsRejectedInTitleAndInIgnoredColumn() {
+    assertRejected("\"Sales\n" + CLEAN, "row 1:", "quote");
+    assertRejected(CLEAN.replaceFirst("France", "\"France"), "row 2:", "quote");
+  }
+
+  @Test
+  void rowWhoseCellsDoNotFitHeaderIsNamed() {
+    assertRejected(CLEAN.replace("1.45", "1,45"), "row 4: has more cells than the header");
+    assertRejected(CLEAN + "\n536381;22961;JAR;2;2010-12-14;1.45;;France\n", "row 6:");
+    assertRejected(CLEAN.replace("Description", "Price"), "row 1:", "two columns", "UnitPrice");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"24-01-01", "24-01-01 8:26", "24/01/01 & 24/01/02", "10-12-01 & 10-12-05"})
+  void dateThatMayBeginWithItsYearNeedsOption(String dates) throws Exception {
+    String text = withEach("2010-12-13 08:26:00", dates);
+
+    assertRejected(text, "row 2: InvoiceDate", "-Ddates=year-first");
+    assertThat(read(text, StandardCharsets.UTF_8, "year-first").lines().get(0).date())
+        .isIn(LocalDate.of(2024, 1, 1), LocalDate.of(2010, 12, 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "01/12/10 & 02/12/10, 2010-12-01",
+    "13.12.10 & 14.12.10, 2010-12-13",
+    "12-01-10 8:26, 2010-12-01",
+    "12/31/99, 1999-12-31",
+    "01-Dec-10, 2010-12-01",
+    "2010-Dec-01, 2010-12-01"
+  })
+  void ordinaryShortDatesNeedNoOption(String dates, LocalDate first) throws Exception {
+    assertThat(read(withEach("2010-12-13 08:26:00", dates)).lines().get(0).date()).isEqualTo(first);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0/0/2010", "31/2/2010", "1/12/201"})
+  void impossibleDateIsNamed(String date) {
+    assertRejected(
+        withEach("2010-12-13 08:26:00", "1/12/2010 & " + date), "row 3: InvoiceDate", date);
   }
 
   @ParameterizedTest
@@ -141,21 +255,6 @@ final class InvoiceFileTest {
     String header = CLEAN.substring(0, CLEAN.indexOf('\n') + 1);
     assertThatThrownBy(() -> read(header, StandardCharsets.UTF_8, null))
         .hasMessageContaining("has 0 lines");
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {"1,234 | 1234", "1.234 | 1234", "1.234,5 | 1234.5", "1'234.50 | 1234.5", "6.0 | 6"})
-  void decimalSeparatorIsDetectedFromSingleNumber(String text, BigDecimal number) {
-    assertThat(InvoiceNumberParser.of(List.of(text)).parse(text)).isEqualByComparingTo(number);
-  }
-
-  /** Reading the comma as a thousands separator would make the number 100 times too large. */
-  @Test
-  void decimalCommaIsRejectedInFileWithDecimalPoints() {
-    assertThatThrownBy(() -> InvoiceNumberParser.of(List.of("2.55", "6.0")).parse("2,55"))
-        .isInstanceOf(NumberFormatException.class);
   }
 
   /**

@@ -59,7 +59,11 @@ final class InvoiceReplayTest {
             "ignored: invalid quantity 1 -1 -1.50",
             "ignored: invalid number or date 1 0 0.00",
             "in the file 10 3 0.85",
-            "OK: the audit is clean, and the store matches the file: 8.35 sold, 1.50 refunded.");
+            "- row 11: Quantity is not a number: 'one'",
+            "- row 6: returned, but never sold",
+            "- row 9: price has over two decimals",
+            "OK: the audit is clean, and the store matches the file: 8.35 sold, 1.50 refunded.",
+            "These totals leave out the ignored lines: 6 of 10.");
   }
 
   @Test
