@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.CookieManager;
+import java.net.HttpCookie;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -81,6 +82,15 @@ public final class HttpBrowser {
         .forEach(cookie -> cookie.setMaxAge(0));
   }
 
+  /** Returns another browser, with the cookies that this one has now. */
+  HttpBrowser copy() {
+    var copy = new HttpBrowser(address, isScript);
+    for (HttpCookie cookie : cookies.getCookieStore().getCookies()) {
+      copy.cookies.getCookieStore().add(URI.create(address), (HttpCookie) cookie.clone());
+    }
+    return copy;
+  }
+
   public Tab get(String path) {
     return send(request(path));
   }
@@ -106,16 +116,31 @@ public final class HttpBrowser {
 
   /** Sends exactly these fields. */
   public Tab postOnly(String path, Map<String, ?> fields) {
+    return postOnly(path, fields, isScript ? Map.of() : Map.of("Origin", address));
+  }
+
+  /** Sends exactly these fields, with the headers that tell which page the form was on. */
+  Tab postOnly(String path, Map<String, ?> fields, Map<String, String> headers) {
+    return send(form(path, fields, headers));
+  }
+
+  /** Sends a form, and does not open the page that follows. */
+  void postAndLeave(String path, Map<String, ?> fields) {
+    HttpRequest request = form(path, fields, Map.of()).build();
+    client.sendAsync(request, HttpResponse.BodyHandlers.discarding()).join();
+  }
+
+  private HttpRequest.Builder form(
+      String path, Map<String, ?> fields, Map<String, String> headers) {
     String body =
         fields.entrySet().stream()
             .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue().toString(), UTF_8))
             .collect(Collectors.joining("&"));
-    HttpRequest.Builder request =
-        isScript ? request(path) : request(path).header("Origin", address);
-    return send(
-        request
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(body)));
+    HttpRequest.Builder request = request(path);
+    headers.forEach(request::header);
+    return request
+        .header("Content-Type", "application/x-www-form-urlencoded")
+        .POST(HttpRequest.BodyPublishers.ofString(body));
   }
 
   private HttpRequest.Builder request(String path) {

@@ -37,6 +37,9 @@ final class RunningShop {
   /** Failures that the next calls to price a cart throw, in place of the engine's. */
   final Queue<RuntimeException> checkoutFailures = new ConcurrentLinkedQueue<>();
 
+  /** Actions that the next calls to price a cart run, in the middle of their request. */
+  final Queue<Runnable> interruptions = new ConcurrentLinkedQueue<>();
+
   volatile boolean isProviderDown;
   final OrderingEngine engine;
   private final ConfigurableApplicationContext context;
@@ -99,6 +102,7 @@ final class RunningShop {
   private final class FixedPricing implements UnaryOperator<Checkout> {
     @Override
     public Checkout apply(Checkout cart) {
+      Optional.ofNullable(interruptions.poll()).ifPresent(Runnable::run);
       RuntimeException failure = checkoutFailures.poll();
       if (failure != null) {
         throw failure;

@@ -289,6 +289,11 @@ final class DemoStorefrontTest {
   }
 
   @Test
+  void crowdHasLimit() {
+    assertThat(browser.post("/api/shop/crowd", Map.of("shoppers", 10_001)).status()).isEqualTo(400);
+  }
+
+  @Test
   void closerFindsChargeWhoseWebhookWasLost() {
     OrderId order = buy(plate);
     String page = act(order, "pay").path();

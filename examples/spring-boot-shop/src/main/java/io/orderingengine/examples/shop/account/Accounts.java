@@ -27,6 +27,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class Accounts implements UserDetailsService {
   private static final String STAFF = "staff";
 
+  /** The length of the column {@code account.email}. */
+  private static final int MAX_EMAIL_LENGTH = 255;
+
   /** "My orders" runs a query for each guest. */
   private static final int MAX_GUESTS = 20;
 
@@ -86,6 +89,9 @@ public final class Accounts implements UserDetailsService {
   private record Account(long userId, String passwordHash) {}
 
   private Optional<UserDetails> customer(String email) {
+    if (email.length() > MAX_EMAIL_LENGTH) {
+      return Optional.empty();
+    }
     return database
         .sql("SELECT user_id, password_hash FROM account WHERE email = ?")
         .param(email)

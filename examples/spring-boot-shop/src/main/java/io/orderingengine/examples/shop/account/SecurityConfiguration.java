@@ -27,8 +27,12 @@ final class SecurityConfiguration {
                     .permitAll())
         // With the token in a cookie, a visitor who only looks needs no session.
         .csrf(csrf -> csrf.csrfTokenRepository(new CookieCsrfTokenRepository()))
+        .csrf(csrf -> csrf.csrfTokenRequestHandler(new SameOriginTokens()))
         // A provider's form that returns the customer to her order is only redirected.
         .csrf(csrf -> csrf.ignoringRequestMatchers("/store/orders/*", "/store/orders/*/"))
+        // A login moves to a new session. If it only changed the id, an overlapping request would
+        // write the old id back.
+        .sessionManagement(sessions -> sessions.sessionFixation(login -> login.migrateSession()))
         .formLogin(
             login ->
                 login

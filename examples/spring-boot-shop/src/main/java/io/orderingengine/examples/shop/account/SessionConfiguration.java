@@ -13,17 +13,10 @@ import org.springframework.session.config.SessionRepositoryCustomizer;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.session.jdbc.MySqlJdbcIndexedSessionRepositoryCustomizer;
 import org.springframework.session.jdbc.PostgreSqlJdbcIndexedSessionRepositoryCustomizer;
-import org.springframework.transaction.support.TransactionOperations;
 
 /** Configures Spring Session, which keeps carts and logins in the database. */
 @Configuration(proxyBeanMethods = false)
 final class SessionConfiguration {
-  /** Reads without a transaction. {@link LeanSessions} starts one to save a session. */
-  @Bean(defaultCandidate = false)
-  TransactionOperations springSessionTransactionOperations() {
-    return TransactionOperations.withoutTransaction();
-  }
-
   /** Uses an upsert, because an insert fails if a concurrent request has added the attribute. */
   @Bean
   SessionRepositoryCustomizer<JdbcIndexedSessionRepository> upsertAttributes(

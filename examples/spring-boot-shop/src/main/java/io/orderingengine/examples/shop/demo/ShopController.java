@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.examples.shop.storefront.PreOrders;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/shop")
 final class ShopController {
   private static final PageRequest ALL = PageRequest.oldestFirst(100);
+  private static final int MAX_SHOPPERS = 10_000;
 
   private final OrderingEngine engine;
   private final CatalogInitializer shelves;
@@ -93,6 +95,9 @@ final class ShopController {
 
   @PostMapping("/crowd")
   void startShoppers(@RequestParam int shoppers) {
+    if (shoppers > MAX_SHOPPERS) {
+      throw new InvalidArgumentException("shoppers", shoppers, "must be at most " + MAX_SHOPPERS);
+    }
     simulator.startShoppers(shoppers);
   }
 }

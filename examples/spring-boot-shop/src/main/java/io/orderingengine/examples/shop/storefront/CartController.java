@@ -21,10 +21,12 @@ final class CartController {
 
   private final OrderingEngine engine;
   private final Visit visit;
+  private final FormRules rules;
 
-  CartController(OrderingEngine engine, Visit visit) {
+  CartController(OrderingEngine engine, Visit visit, FormRules rules) {
     this.engine = engine;
     this.visit = visit;
+    this.rules = rules;
   }
 
   /** Adds units, or removes them if the number is negative. */
@@ -50,6 +52,7 @@ final class CartController {
   }
 
   private CouponId coupon(String code) {
+    rules.check(Map.of("code", code));
     return engine
         .coupons()
         .findByExternalId(code.toUpperCase(Locale.ROOT))

@@ -87,7 +87,9 @@ final class CheckoutController {
       @RequestParam Map<String, String> fields) {
     Cart cart = visit.cart();
     Contact contact = Contact.of(fields);
-    visit.keepDraft(contact);
+    if (contact.metadata().values().stream().allMatch(FormRules::fits)) {
+      visit.keepDraft(contact);
+    }
     rules.check(contact.metadata());
     String[] parts = (key + "/").split("/", 3);
     Order order =
