@@ -34,15 +34,16 @@ final class TopUpPaymentMethodsTest extends StripeFixture {
 
   @Test
   void paymentIntentTakesOnlyCardsForATopUp() throws Exception {
-    stripe.createPaymentIntent(topUp, more -> more.setDescription("Wallet")).orElseThrow();
+    assertThat(stripe.createPaymentIntent(topUp, more -> more.setDescription("Wallet")))
+        .isPresent();
 
     assertThat(account.all("payment_intent", FIRST_TYPE)).containsExactly("card");
   }
 
   @Test
   void purchaseKeepsTheMethodsOfTheAccount() throws Exception {
-    stripe.checkoutUrl(order, WALLET).orElseThrow();
-    stripe.createPaymentIntent(order).orElseThrow();
+    assertThat(stripe.checkoutUrl(order, WALLET)).isPresent();
+    assertThat(stripe.createPaymentIntent(order)).isPresent();
 
     assertThat(sessionTypes()).containsOnlyNulls();
     assertThat(account.all("payment_intent", FIRST_TYPE)).containsOnlyNulls();
@@ -50,7 +51,8 @@ final class TopUpPaymentMethodsTest extends StripeFixture {
 
   @Test
   void applicationCanNameOtherMethods() throws Exception {
-    stripe.checkoutUrl(topUp, WALLET, more -> more.addPaymentMethodType(IDEAL)).orElseThrow();
+    assertThat(stripe.checkoutUrl(topUp, WALLET, more -> more.addPaymentMethodType(IDEAL)))
+        .isPresent();
 
     assertThat(sessionTypes()).containsExactly("ideal");
   }
@@ -63,7 +65,8 @@ final class TopUpPaymentMethodsTest extends StripeFixture {
     "excluded_payment_method_types[0], sepa_debit"
   })
   void otherWaysToChooseMethodsAreLeftAlone(String name, String value) throws Exception {
-    stripe.createPaymentIntent(topUp, more -> more.putExtraParam(name, value)).orElseThrow();
+    assertThat(stripe.createPaymentIntent(topUp, more -> more.putExtraParam(name, value)))
+        .isPresent();
 
     assertThat(account.all("payment_intent", FIRST_TYPE)).containsOnlyNulls();
   }
