@@ -25,7 +25,7 @@ final class SecondProviderTest extends StripeFixture {
       OrderingEngine own = both.engine();
       OrderId byCard = place(both, 1_000);
       OrderId byWallet = place(both, 1_000);
-      settings().build(own).createPaymentIntent(byCard).orElseThrow();
+      assertThat(settings().build(own).createPaymentIntent(byCard)).isPresent();
       own.payments().open(byWallet, "wallet-1").orElseThrow();
 
       both.clock().advance(Duration.ofMinutes(61));
