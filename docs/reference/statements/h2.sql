@@ -14,7 +14,7 @@ SET LOCK_TIMEOUT 250;
 
 BEGIN;
 
-UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2;
+UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2 AND NOT EXISTS (SELECT 1 FROM ordering_setting AS s WHERE s.id = ?4);
 
 INSERT INTO ordering_issued_coupon (id, user_id, coupon_id, status, expired_at, created_at) VALUES (?, ?, ?, ?, ?, ?);
 
@@ -34,7 +34,7 @@ SET LOCK_TIMEOUT 250;
 
 BEGIN;
 
-UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2;
+UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2 AND NOT EXISTS (SELECT 1 FROM ordering_setting AS s WHERE s.id = ?4);
 
 INSERT INTO ordering_balance_history (id, balance_id, issued_coupon_id, amount, transaction_type, created_at, order_id) VALUES (?, ?, ?, ?, ?, ?, ?);
 
@@ -84,7 +84,7 @@ SET LOCK_TIMEOUT 250;
 
 BEGIN;
 
-UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2;
+UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2 AND NOT EXISTS (SELECT 1 FROM ordering_setting AS s WHERE s.id = ?4);
 
 INSERT INTO ordering_balance_history (id, balance_id, amount, transaction_type, created_at, order_id) VALUES (?, ?, ?, ?, ?, ?);
 
@@ -118,7 +118,7 @@ SET LOCK_TIMEOUT 250;
 
 BEGIN;
 
-UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2;
+UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2 AND NOT EXISTS (SELECT 1 FROM ordering_setting AS s WHERE s.id = ?4);
 
 INSERT INTO ordering_order (id, user_id, order_date, status, total_amount, discount_amount, payment_amount, expires_at, version, created_at, modified_at, is_shared, coupon_id, is_expired, own_discount) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?);
 
@@ -166,7 +166,7 @@ SET LOCK_TIMEOUT 250;
 
 BEGIN;
 
-UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2;
+UPDATE ordering_commit_marker AS t SET transaction_number = ?2, used_at = ?3 WHERE t.id = ?1 AND t.transaction_number < ?2 AND NOT EXISTS (SELECT 1 FROM ordering_setting AS s WHERE s.id = ?4);
 
 INSERT INTO ordering_outside_payment (id, order_id, reference, received, is_refused, created_at, modified_at) VALUES (?, ?, ?, ?, ?, ?, ?);
 

@@ -52,8 +52,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
       Map.of(
           REFUNDS, "refundHandler(...)",
           EVENTS, "eventDelivery(...)",
-          KEY_PURGE, "forgetKeysAfter(...)",
-          BEST_SELLER_COMPACTION, "bestSellers(true)");
+          KEY_PURGE, "forgetKeysAfter(...)");
 
   /** Fewer failed runs are normal, for example during a failover. */
   private static final int MIN_FAILED_RUNS = 3;
@@ -138,7 +137,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
       TaskRun.LOGGER.log(
           Level.INFO,
           "events are on, but this engine has no eventDelivery: they stay in the store until"
-              + " another process delivers them");
+              + " another process delivers them. If none does, set events(false)");
     }
     startLoops(tasks);
     return handle;
@@ -323,9 +322,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
     if (age != null) {
       tasks.put(KEY_PURGE, run -> work.purgeKeys(age, run));
     }
-    if (work.countsSales()) {
-      tasks.put(BEST_SELLER_COMPACTION, work::compactSales);
-    }
+    tasks.put(BEST_SELLER_COMPACTION, work::compactSales);
     return tasks;
   }
 

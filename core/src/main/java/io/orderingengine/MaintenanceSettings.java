@@ -26,6 +26,7 @@ public final class MaintenanceSettings {
   volatile @Nullable PaymentCloser paymentCloser;
   volatile @Nullable Delivery delivery;
   volatile @Nullable Duration keyAge;
+  volatile Runnable afterDeliveryIsSet = () -> {};
 
   MaintenanceSettings() {}
 
@@ -55,11 +56,12 @@ public final class MaintenanceSettings {
   }
 
   /**
-   * Sets the {@linkplain OrderingEngineBuilder#eventDelivery event delivery}. The engine must have
-   * been built with {@code events(true)}.
+   * Sets the {@linkplain OrderingEngineBuilder#eventDelivery event delivery}, and switches the
+   * shop's events on, unless the builder has set {@link OrderingEngineBuilder#events}.
    */
   public MaintenanceSettings eventDelivery(Delivery delivery) {
     this.delivery = Require.present("delivery", delivery);
+    afterDeliveryIsSet.run();
     return this;
   }
 

@@ -29,7 +29,7 @@ public enum MaintenanceTask {
 
   /**
    * Merges the sales counts from which the best-seller list is computed, and deletes expired
-   * counts. Runs every 10 minutes. Enabled by {@link OrderingEngineBuilder#bestSellers}.
+   * counts. Runs every 10 minutes, and is always enabled.
    */
   BEST_SELLER_COMPACTION
 }

@@ -112,8 +112,8 @@ public interface OrderingEngine extends AutoCloseable {
   /**
    * Returns the API of the transactional outbox, which delivers events to other systems.
    *
-   * @throws IllegalStateException if the engine was built without {@link
-   *     OrderingEngineBuilder#events}
+   * @throws IllegalStateException if the shop's {@linkplain OrderingEngineBuilder#events events}
+   *     are off
    */
   Events events();
 

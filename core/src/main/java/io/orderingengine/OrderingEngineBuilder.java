@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds an {@link OrderingEngine}. Only the store is required. All engines that share the same
- * tables should use the same {@link #events} and {@link #bestSellers} settings. Not thread-safe.
- */
+/** Builds an {@link OrderingEngine}. Only the store is required. Not thread-safe. */
 public final class OrderingEngineBuilder {
   private @Nullable OrderingStore store;
   private boolean hasClock;
@@ -27,9 +24,9 @@ public final class OrderingEngineBuilder {
   Duration commandTimeout = Duration.ofSeconds(10);
   Duration unpaidFor = Duration.ofMinutes(30);
   Duration openPaymentGracePeriod = Duration.ofDays(1);
-  boolean events;
-  boolean metadataEvents;
-  boolean bestSellers;
+  @Nullable Boolean events;
+  @Nullable Boolean bestSellers;
+  boolean metadataEvents = true;
   boolean sharesRefunds;
   boolean hasManualMaintenance;
   final MaintenanceSettings maintenance = new MaintenanceSettings();
@@ -129,9 +126,10 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets whether commands write events to the transactional outbox; see {@link
-   * OrderingEngine#events}. Disabled by default. Events stay in the store until a process with an
-   * {@link #eventDelivery} delivers them.
+   * Switches {@linkplain OrderingEngine#events events} on or off for the whole shop. {@link #build}
+   * stores the switch, and every command that begins afterwards follows it, in any process. Without
+   * this call, the engine follows the shop, whose events are off at first. Events stay in the store
+   * until a process with an {@link #eventDelivery} delivers them.
    */
   public OrderingEngineBuilder events(boolean written) {
     events = written;
@@ -141,8 +139,7 @@ public final class OrderingEngineBuilder {
   /**
    * Sets whether a change of an order's metadata writes the event {@link
    * io.orderingengine.event.EventType#ORDER_METADATA_CHANGED}, so that a warehouse learns of a
-   * corrected address. Disabled by default, and without effect unless {@link #events} are enabled.
-   * Enable it in every process that changes metadata.
+   * corrected address. Enabled by default, and without effect unless {@link #events} are on.
    */
   public OrderingEngineBuilder metadataEvents(boolean written) {
     metadataEvents = written;
@@ -150,8 +147,8 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Enables {@link #events}, and sets how {@link Maintenance} delivers them. If the event handler
-   * needs a reference to the engine, use {@link MaintenanceSettings} instead.
+   * Switches {@link #events} on, and sets how {@link Maintenance} delivers them. If the event
+   * handler needs a reference to the engine, use {@link MaintenanceSettings} instead.
    */
   public OrderingEngineBuilder eventDelivery(Delivery delivery) {
     maintenance.eventDelivery(delivery);
@@ -201,9 +198,8 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Sets whether the engine counts sold units for {@link
-   * io.orderingengine.catalog.Catalog#bestSellers}. Disabled by default. {@link Maintenance}
-   * compacts the counts.
+   * Switches the counting of sold units for {@link io.orderingengine.catalog.Catalog#bestSellers}
+   * on or off. Like {@link #events}, it applies to the whole shop, and is off at first.
    */
   public OrderingEngineBuilder bestSellers(boolean counted) {
     bestSellers = counted;

@@ -1,6 +1,7 @@
 package io.orderingengine.spi;
 
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The inserts, updates and deletes of one commit, written atomically. Immutable. */
@@ -10,9 +11,14 @@ public final class Changes {
   private final ChangeListsByTable inserts;
   private final ChangeListsByTable updates;
   private final ChangeListsByTable deletes;
+  private final OptionalLong unusedSettingId;
 
   private Changes(
-      ChangeListsByTable inserts, ChangeListsByTable updates, ChangeListsByTable deletes) {
+      ChangeListsByTable inserts,
+      ChangeListsByTable updates,
+      ChangeListsByTable deletes,
+      OptionalLong unusedSettingId) {
+    this.unusedSettingId = unusedSettingId;
     this.inserts = inserts;
     this.updates = updates;
     this.deletes = deletes;
@@ -58,14 +64,28 @@ public final class Changes {
 
   /** Returns a copy with one more row to insert. */
   public <R> Changes with(Table<R> table, R row) {
-    return new Changes(inserts.with(table, row), updates, deletes);
+    return new Changes(inserts.with(table, row), updates, deletes, unusedSettingId);
   }
 
   /** Returns these changes without the inserts into {@code table}. */
   public Changes withoutInserts(Table<?> table) {
     return inserts.get(table).isEmpty()
         ? this
-        : new Changes(inserts.without(table), updates, deletes);
+        : new Changes(inserts.without(table), updates, deletes, unusedSettingId);
+  }
+
+  /** Returns a copy with an {@link #unusedSettingId}. */
+  public Changes withUnusedSettingId(long id) {
+    return new Changes(inserts, updates, deletes, OptionalLong.of(id));
+  }
+
+  /**
+   * Returns an id that no {@link SettingRow} may have, or the commit fails like a failed guard.
+   * Only a store that {@linkplain OrderingStore#checksUnusedSettingId checks it} receives one. A
+   * wrapper that builds new changes must pass it on.
+   */
+  public OptionalLong unusedSettingId() {
+    return unusedSettingId;
   }
 
   /**
@@ -94,6 +114,7 @@ public final class Changes {
     private final ChangeListsByTable inserts = new ChangeListsByTable();
     private final ChangeListsByTable updates = new ChangeListsByTable();
     private final ChangeListsByTable deletes = new ChangeListsByTable();
+    private OptionalLong unusedSettingId = OptionalLong.empty();
 
     private Builder() {}
 
@@ -137,6 +158,9 @@ public final class Changes {
      * Adds all of {@code changes}. Their updates apply after the updates already in this builder.
      */
     public Builder add(Changes changes) {
+      if (changes.unusedSettingId.isPresent()) {
+        unusedSettingId = changes.unusedSettingId;
+      }
       changes.inserted().forEach(table -> insertAll(table, changes));
       changes.updated().forEach(table -> updateAll(table, changes));
       changes.deleted().forEach(table -> deleteAll(table, changes));
@@ -182,7 +206,8 @@ public final class Changes {
 
     /** Returns the changes added so far. */
     public Changes build() {
-      return new Changes(inserts.snapshot(), updates.snapshot(), deletes.snapshot());
+      return new Changes(
+          inserts.snapshot(), updates.snapshot(), deletes.snapshot(), unusedSettingId);
     }
   }
 }

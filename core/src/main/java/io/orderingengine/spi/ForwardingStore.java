@@ -54,6 +54,11 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   @Override
+  public boolean checksUnusedSettingId() {
+    return store.checksUnusedSettingId();
+  }
+
+  @Override
   public StoreQueries queries() {
     return store.queries();
   }

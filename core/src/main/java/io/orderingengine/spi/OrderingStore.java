@@ -88,6 +88,15 @@ public interface OrderingStore extends AutoCloseable {
   }
 
   /**
+   * Returns whether {@link #commit} checks {@link Changes#unusedSettingId}. The check needs no
+   * lock, and a {@linkplain #joined joined} store is never asked for it. The default implementation
+   * returns false, and the engine then looks the row up before each command's commit.
+   */
+  default boolean checksUnusedSettingId() {
+    return false;
+  }
+
+  /**
    * Returns whether this store can only read at present, as on a replica. The engine then starts no
    * maintenance by itself. The default implementation returns false.
    */

@@ -19,4 +19,10 @@ public record SettingRow(long id, String name, Instant createdAt) implements Row
 
   /** The id of the row that exists once the shop has an {@link IncomingStockRow}. */
   public static final long INCOMING_STOCK = 3;
+
+  /**
+   * The id of the first row that switches events or best sellers on or off. Later switches have
+   * consecutive ids, and the latest one applies. The name says what a row does, as in "events on".
+   */
+  public static final long FIRST_SWITCH = 1_000;
 }

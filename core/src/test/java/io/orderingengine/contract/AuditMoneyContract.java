@@ -11,6 +11,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
@@ -79,7 +80,9 @@ public abstract class AuditMoneyContract extends StoreContract {
   private <R extends Row> void copy(
       Table<R> table, Changes.Builder rows, long damaged, String column) {
     for (R row : StoreInvariants.rows(store.queries(), table)) {
-      rows.insert(table, row.id() == damaged ? incremented(table, row, column) : row);
+      if (table != Table.SETTINGS || row.id() < SettingRow.FIRST_SWITCH) { // the copy has its own
+        rows.insert(table, row.id() == damaged ? incremented(table, row, column) : row);
+      }
     }
   }
 

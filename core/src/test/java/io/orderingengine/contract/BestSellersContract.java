@@ -84,7 +84,12 @@ public abstract class BestSellersContract extends StoreContract {
     engine.close();
     store = fixture.open();
     engine =
-        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).events(true).build();
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(store)
+            .clock(clock)
+            .bestSellers(false)
+            .build();
     OrderId older = sell(ada, mug, 5);
     clock.advance(Duration.ofHours(1));
     OrderId old = sell(ada, mug, 5);

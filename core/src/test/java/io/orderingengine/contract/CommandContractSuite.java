@@ -570,6 +570,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class ShopSwitches extends ShopSwitchesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class SalesPeriods extends SalesPeriodsContract {
     @Override
     protected StoreFixture newFixture() {

@@ -2,6 +2,7 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponAlreadyIssued;
 import io.orderingengine.coupon.CouponId;
@@ -224,7 +225,9 @@ public abstract class CouponsContract extends StoreContract {
           }
         };
     PageRequest oldest = PageRequest.oldestFirst(9);
-    Page<IssuedCoupon> page = engine(counting, clock).coupons().issuedTo(user, oldest);
+    OrderingEngine counted = engine(counting, clock);
+    reads.set(0);
+    Page<IssuedCoupon> page = counted.coupons().issuedTo(user, oldest);
     assertThat(page.items()).hasSize(3).startsWith(issued);
     assertThat(reads.get()).as("reads of a page").isEqualTo(2);
     assertThat(engine.coupons().issuedTo(user, IssuedCouponStatus.ISSUED, oldest)).isEqualTo(page);

@@ -138,7 +138,12 @@ public abstract class EventsContract extends StoreContract {
   @Test
   void noEventsAreWrittenWhenEventsAreDisabled() {
     OrderingEngine silent =
-        OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build();
+        OrderingEngine.builder()
+            .manualMaintenance()
+            .store(store)
+            .clock(clock)
+            .events(false)
+            .build();
     silent.users().register(NewUser.named("Ada")).orElseThrow();
     assertThat(store.queries().chunk(Table.EVENTS, 0, 9)).isEmpty();
     assertThatThrownBy(silent::events)

@@ -143,10 +143,9 @@ public abstract class GroupFailuresContract extends GroupContract {
     for (Grouping grouping : List.of(ONE_COMMIT_THREAD, Grouping.none())) {
       harness = open(grouping, builder -> builder);
       UserId user = user(0);
-      harness
-          .store()
-          .beforeQueries(
-              () -> GroupInterceptingStore.throwUnchecked(new StoreException("planted")));
+      GroupInterceptingStore intercepting = harness.store();
+      Runnable fail = () -> GroupInterceptingStore.throwUnchecked(new StoreException("planted"));
+      intercepting.at(GroupInterceptingStore.Step.END, group -> intercepting.beforeQueries(fail));
       assertThatThrownBy(() -> topUp(user).get())
           .as("grouping: %s", grouping)
           .isInstanceOf(OutcomeUnknownException.class);

@@ -182,7 +182,7 @@ public abstract class MetadataContract extends AbstractInvoiceContract {
         .extracting(
             OrderHistoryEntry::type, OrderHistoryEntry::reference, OrderHistoryEntry::reason)
         .containsExactly(OrderHistoryType.METADATA_CHANGED, "address, floor, gift", "typo");
-    assertThat(events()).containsExactly(EventType.ORDER_PAID);
+    assertThat(events()).containsExactly(EventType.ORDER_PAID, EventType.ORDER_METADATA_CHANGED);
     assertRejected(
         () -> engine.orders().ifVersion(1).changeMetadata(order, Map.of("a", "b")),
         new OrderChanged(order, 1, 2));

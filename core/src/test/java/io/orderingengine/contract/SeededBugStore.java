@@ -8,6 +8,7 @@ import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
+import java.util.OptionalLong;
 import java.util.concurrent.Exchanger;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -111,6 +112,8 @@ abstract class SeededBugStore extends ForwardingStore {
     Table.ALL.forEach(table -> copyInserts(table, changes, copy));
     Table.WITH_ID.forEach(table -> copyUpdates(table, changes, copy));
     Table.WITH_ID.forEach(table -> copyDeletes(table, changes, copy));
-    super.commit(copy.build());
+    Changes all = copy.build();
+    OptionalLong unused = changes.unusedSettingId();
+    super.commit(unused.isPresent() ? all.withUnusedSettingId(unused.getAsLong()) : all);
   }
 }

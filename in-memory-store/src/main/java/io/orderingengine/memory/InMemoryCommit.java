@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 /**
  * A commit to the in-memory store. The constructor does all the work that needs no lock, {@link
@@ -85,6 +86,10 @@ final class InMemoryCommit {
    * @throws StoreGuardException if a guard fails, or an id or a unique key is already in use
    */
   void check() {
+    OptionalLong unused = changes.unusedSettingId();
+    if (unused.isPresent() && tables.find(Table.SETTINGS, unused.getAsLong()) != null) {
+      throw new StoreGuardException("another engine has changed the shop's settings");
+    }
     for (Table<?> table : changes.inserted()) {
       List<?> rows = changes.inserts(table);
       for (int i = 0; i < rows.size(); i++) {

@@ -65,6 +65,11 @@ public final class InMemoryStore implements OrderingStore {
   }
 
   @Override
+  public boolean checksUnusedSettingId() {
+    return true;
+  }
+
+  @Override
   public StoreQueries queries() {
     return queries;
   }

@@ -1,5 +1,7 @@
 package io.orderingengine.internal.execution;
 
+import io.orderingengine.exception.OutcomeUnknownException;
+import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.IdGenerator;
@@ -20,24 +22,23 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  *
  * @param clock the application's clock, truncated to microseconds like database timestamps
- * @param events whether commits include outbox events
- * @param sold adds the sales counts to each commit; null if best sellers are disabled
+ * @param isJoined whether the store has joined the application's transaction
  */
 public record CommandContext(
     OrderingStore store,
     InstantSource clock,
     IdAllocator idAllocator,
-    boolean events,
-    @Nullable SalesRecorder sold)
+    ShopSwitches switches,
+    boolean isJoined)
     implements IdGenerator {
 
   /** Returns a copy that uses a store which has joined the application's transaction. */
   public CommandContext withStore(OrderingStore joined) {
-    return new CommandContext(joined, clock, idAllocator, events, sold);
+    return new CommandContext(joined, clock, idAllocator, switches, true);
   }
 
   public Rows read(RowKeys keys) {
-    return store.read(keys);
+    return isJoined ? switches.readWithSwitch(store, keys) : switches.read(keys);
   }
 
   /** Gives the queries of {@code calls} a command's priority and deadline. */
@@ -60,7 +61,7 @@ public record CommandContext(
   }
 
   public DecisionContext decision(CommandCall<?> call, Rows rows, Instant now) {
-    return new DecisionContext(rows, call.later(), now, this, sold != null);
+    return new DecisionContext(rows, call.later(), now, this, true);
   }
 
   /**
@@ -74,7 +75,26 @@ public record CommandContext(
   }
 
   public void commit(Changes changes) {
-    Changes all = events ? changes : changes.withoutInserts(Table.EVENTS);
-    store.commit(sold == null ? all : sold.merge(all, store.queries(), this::next));
+    storeRequestedSwitches();
+    SwitchState known = switches.state();
+    SalesRecorder sold = known.sold();
+    Changes kept = known.events() ? changes : changes.withoutInserts(Table.EVENTS);
+    Changes all =
+        sold == null
+            ? kept.withoutInserts(Table.SALES)
+            : sold.merge(kept, store.queries(), this::next);
+    if (isJoined) {
+      store.commit(all);
+    } else {
+      switches.commit(all, known);
+    }
+  }
+
+  private void storeRequestedSwitches() {
+    try {
+      switches.storeRequested();
+    } catch (OutcomeUnknownException ofTheSwitch) {
+      throw new StoreUnavailableException("the shop's settings could not be stored", ofTheSwitch);
+    }
   }
 }

@@ -36,7 +36,7 @@ public final class JoinedExecution extends DirectExecution {
   public JoinedExecution(
       CommandContext joined, RetryPolicy retry, Executor executor, EngineLifecycle lifecycle) {
     super(joined, retry, executor, lifecycle);
-    snapshot = new TransactionSnapshot(joined.store());
+    snapshot = new TransactionSnapshot(joined);
   }
 
   @Override

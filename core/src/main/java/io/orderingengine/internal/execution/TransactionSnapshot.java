@@ -1,7 +1,6 @@
 package io.orderingengine.internal.execution;
 
 import io.orderingengine.spi.LockingReads;
-import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.Table;
@@ -23,13 +22,13 @@ final class TransactionSnapshot {
           Table.OUTSIDE_PAYMENTS,
           Table.REPAYMENTS);
 
-  private final OrderingStore joined;
+  private final CommandContext joined;
   private boolean isLockingReadsCached;
   private @Nullable LockingReads lockingReads;
   private boolean isStale;
   private boolean hasStaleOrder;
 
-  TransactionSnapshot(OrderingStore joined) {
+  TransactionSnapshot(CommandContext joined) {
     this.joined = joined;
   }
 
@@ -43,7 +42,7 @@ final class TransactionSnapshot {
    */
   @Nullable LockingReads lockingReads() {
     if (!isLockingReadsCached) {
-      lockingReads = joined.lockingReads();
+      lockingReads = joined.store().lockingReads();
       isLockingReadsCached = true;
     }
     return lockingReads;

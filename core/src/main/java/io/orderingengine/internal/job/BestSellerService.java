@@ -3,6 +3,8 @@ package io.orderingengine.internal.job;
 import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductQuery;
+import io.orderingengine.internal.execution.ShopFeature;
+import io.orderingengine.internal.execution.ShopSwitches;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.isolation.Supervisor;
 import io.orderingengine.internal.rows.RowConverter;
@@ -40,9 +42,11 @@ public final class BestSellerService {
 
   private final QueryGateway reader;
   private final SalesLedger ledger;
+  private final ShopSwitches switches;
   private final Map<Query, CachedResult> cache = new ConcurrentHashMap<>();
 
-  public BestSellerService(QueryGateway reader, SalesLedger ledger) {
+  public BestSellerService(QueryGateway reader, SalesLedger ledger, ShopSwitches switches) {
+    this.switches = switches;
     this.reader = reader;
     this.ledger = ledger;
   }
@@ -90,6 +94,10 @@ public final class BestSellerService {
    * @param until the end of the window, or null if the window ends now
    */
   public List<BestSeller> find(Duration window, @Nullable Instant until, int limit) {
+    if (!switches.isOn(ShopFeature.BEST_SELLERS)
+        && !reader.read(queries -> switches.isOn(ShopFeature.BEST_SELLERS, queries))) {
+      throw ShopFeature.BEST_SELLERS.isOff();
+    }
     var query = new Query(window, until, limit);
     Instant now = reader.now();
     CachedResult last = cache.get(query);

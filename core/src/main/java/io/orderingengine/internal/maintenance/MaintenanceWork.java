@@ -3,6 +3,8 @@ package io.orderingengine.internal.maintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.internal.EngineEvents;
+import io.orderingengine.internal.execution.ShopFeature;
+import io.orderingengine.internal.execution.ShopSwitches;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.isolation.Watchdog;
 import io.orderingengine.internal.isolation.Watchdogs;
@@ -15,11 +17,9 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.WorkItem;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The engine operations that maintenance tasks call. Each method that takes a {@link TaskRun}
@@ -28,17 +28,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param checkUnsentRefunds the check for unsent refunds. It runs with the order expiry task,
  *     because every engine has that task.
- * @param events returns the engine's events, or throws if events are disabled
  */
 public record MaintenanceWork(
     CommandGateway gateway,
     OrderExpiry expiry,
     RefundJob refunds,
     Runnable checkUnsentRefunds,
-    Supplier<EngineEvents> events,
-    boolean writesEvents,
+    EngineEvents events,
+    ShopSwitches switches,
     IdempotencyKeyPurger keys,
-    @Nullable BestSellerService bestSellers,
+    BestSellerService bestSellers,
     Watchdogs watchdogs) {
   private static final int ORDER_BATCH_SIZE = 1_000;
   private static final int REFUND_BATCH_SIZE = 1_000;
@@ -48,6 +47,7 @@ public record MaintenanceWork(
   /** Expires orders. {@code hasCloser} is true if the task also calls {@link #closePayments}. */
   public boolean expireOrders(boolean hasCloser, TaskRun run) {
     watchdogs.all().forEach(Watchdog::check); // logs and interrupts the calls that hang
+    switches.storeRequested();
     int expired = run.count(expiry.expire(ORDER_BATCH_SIZE, hasCloser, run.supervisor()));
     checkUnsentRefunds.run();
     return expired == ORDER_BATCH_SIZE;
@@ -75,8 +75,7 @@ public record MaintenanceWork(
             throw failure;
           }
         };
-    int delivered =
-        run.count(events.get().deliverOnce(watched(delivery, observed), run::recordFailure));
+    int delivered = run.count(events.deliverOnce(watched(delivery, observed), run::recordFailure));
     if (notThrown.get() > delivered) {
       run.recordFailure(new TimeoutException("the event handler did not return in time"));
     }
@@ -109,11 +108,11 @@ public record MaintenanceWork(
   }
 
   public boolean compactSales(TaskRun run) {
-    return Objects.requireNonNull(bestSellers).compact(run::count, run.supervisor());
+    return bestSellers.compact(run::count, run.supervisor());
   }
 
-  public boolean countsSales() {
-    return bestSellers != null;
+  public boolean writesEvents() {
+    return switches.isOn(ShopFeature.EVENTS);
   }
 
   /**
@@ -122,7 +121,7 @@ public record MaintenanceWork(
    */
   public Runnable startRelay(
       Delivery settings, OrderingEventHandler handler, Supplier<FailureStreak> streaks) {
-    return events.get().startRelay(watched(settings, handler), streaks)::close;
+    return events.startRelay(watched(settings, handler), streaks)::close;
   }
 
   /**

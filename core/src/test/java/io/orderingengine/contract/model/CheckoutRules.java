@@ -87,6 +87,7 @@ record CheckoutRules(
       } else {
         order.touch(model);
       }
+      model.writeEvent("ORDER_METADATA_CHANGED", order, 0);
     }
     return ResultFormat.line("order", order.id);
   }

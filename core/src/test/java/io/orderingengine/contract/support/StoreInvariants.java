@@ -74,7 +74,7 @@ public final class StoreInvariants {
    * <p>There are three exceptions. The oldest events may have been delivered and deleted. An engine
    * with events disabled writes none. An order with provider refunds, write-offs or open payments
    * may have gaps, because the engine can change its pending refunds or its deadline without
-   * writing an event. So may a top-up. Each change of the metadata leaves exactly one gap.
+   * writing an event. So may a top-up. In stored shops, a change of the metadata may leave a gap.
    */
   private static void assertEvents(StoreQueries queries) {
     List<EventRow> events = rows(queries, Table.EVENTS);
@@ -113,7 +113,7 @@ public final class StoreInvariants {
             .allMatch(version -> version <= order.version());
         assertThat((long) numbered.size())
             .as("events of order " + order.id())
-            .isBetween(isDelivered ? 0 : expected, expected);
+            .isBetween(isDelivered ? 0 : expected, order.version());
         continue;
       }
       long first = isDelivered ? order.version() - numbered.size() + 1 : 1;

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Tests the setting that gives a change of metadata an event. */
+/** Tests the event of a change of metadata. */
 class MetadataEventsTest {
   /** Changes an order's address twice, and returns the events that follow its checkout. */
   private static List<OrderingEvent> changeTwice(OrderingEngine engine) {
@@ -51,7 +51,6 @@ class MetadataEventsTest {
             .manualMaintenance()
             .store(InMemoryStore.create())
             .events(true)
-            .metadataEvents(true)
             .build()) {
       assertThat(changeTwice(engine))
           .extracting(OrderingEvent::type, OrderingEvent::version, OrderingEvent::amount)
@@ -62,12 +61,13 @@ class MetadataEventsTest {
   }
 
   @Test
-  void changesHaveNoEventByDefault() {
+  void eventCanBeTurnedOff() {
     try (OrderingEngine engine =
         OrderingEngine.builder()
             .manualMaintenance()
             .store(InMemoryStore.create())
             .events(true)
+            .metadataEvents(false)
             .build()) {
       assertThat(changeTwice(engine)).isEmpty();
     }

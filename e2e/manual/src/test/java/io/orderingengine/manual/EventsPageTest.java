@@ -39,8 +39,7 @@ final class EventsPageTest {
     var warehouse = new Warehouse();
     // tag::relay[]
     Delivery delivery = Delivery.to(event -> warehouse.send(event));
-    OrderingEngine engine =
-        OrderingEngine.builder().store(store).eventDelivery(delivery).metadataEvents(true).build();
+    OrderingEngine engine = OrderingEngine.builder().store(store).eventDelivery(delivery).build();
     // end::relay[]
     long ada = ShopFixtures.over(engine).user("Ada", 0).id().value();
     assertEquals(ada, warehouse.events.poll(2, TimeUnit.MINUTES).subjectId());
@@ -50,8 +49,7 @@ final class EventsPageTest {
   @Test
   void handlerCanBeSetAfterEngineIsBuilt() throws InterruptedException {
     var warehouse = new Warehouse();
-    try (OrderingEngine engine =
-        OrderingEngine.builder().store(InMemoryStore.create()).events(true).build()) {
+    try (OrderingEngine engine = OrderingEngine.builder().store(InMemoryStore.create()).build()) {
       // tag::later[]
       Delivery delivery = Delivery.to(event -> warehouse.send(event, engine.orders()));
       MaintenanceSettings.of(engine.maintenance()).eventDelivery(delivery);

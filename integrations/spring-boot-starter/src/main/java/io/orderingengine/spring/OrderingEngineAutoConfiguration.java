@@ -12,6 +12,7 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.spi.OrderingStore;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -135,26 +136,22 @@ class OrderingEngineAutoConfiguration {
         OrderingEngine.builder()
             .store(new ConflictTranslatingStore(store))
             .clock(clock.getIfUnique(Clock::systemUTC))
-            .events(hasEvents(properties.events(), beans))
             .metadataEvents(properties.metadataEvents())
             .sharedRefunds(properties.sharedRefunds())
-            .bestSellers(properties.bestSellers())
             .commandTimeout(properties.commandTimeout())
             .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter())
             .openPaymentGracePeriod(properties.openPaymentGracePeriod());
+    if (beans.getBeanNamesForType(OrderingEventHandler.class, true, false).length > 0) {
+      builder.events(true);
+    }
+    Optional.ofNullable(properties.events()).ifPresent(builder::events);
+    Optional.ofNullable(properties.bestSellers()).ifPresent(builder::bestSellers);
     if (!properties.jobs()) {
       builder.manualMaintenance();
     }
     listeners.orderedStream().forEach(builder::listener);
     CommandTracing.of(tracers).ifPresent(builder::listener);
     return builder;
-  }
-
-  /** Returns the setting, or else whether an event handler bean exists. */
-  private static boolean hasEvents(@Nullable Boolean setting, ListableBeanFactory beans) {
-    return setting == null
-        ? beans.getBeanNamesForType(OrderingEventHandler.class, true, false).length > 0
-        : setting;
   }
 
   @Bean

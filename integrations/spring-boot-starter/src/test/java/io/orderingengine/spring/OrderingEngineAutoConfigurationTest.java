@@ -272,9 +272,9 @@ final class OrderingEngineAutoConfigurationTest {
   }
 
   @Test
-  void propertyEnablesMetadataEvents() {
+  void changeOfMetadataHasAnEventByDefault() {
     application
-        .withPropertyValues("ordering-engine.events=true", "ordering-engine.metadata-events=true")
+        .withPropertyValues("ordering-engine.events=true")
         .run(
             context -> {
               OrderingEngine engine = context.getBean(OrderingEngine.class);

@@ -10,6 +10,8 @@ import io.orderingengine.jdbi.sql.SqlStatement;
 import io.orderingengine.jdbi.sql.SqlStatement.Select;
 import io.orderingengine.jdbi.sql.SqlStatement.Simple;
 import io.orderingengine.jdbi.sql.SqlType;
+import io.orderingengine.spi.Changes;
+import io.orderingengine.spi.Table;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,11 +103,14 @@ final class CommitMarkers {
           new SqlColumn<>("used_at", SqlType.TIME, marker -> Instant.now()),
           new SqlColumn<>("version", SqlType.BIGINT, marker -> (long) StoreTables.VERSION));
 
-  private static final List<SqlColumn<CommitMarker>> INCREMENT =
+  private record Increment(CommitMarker marker, long unusedSettingId) {}
+
+  private static final List<SqlColumn<Increment>> INCREMENT =
       List.of(
-          new SqlColumn<>("id", SqlType.BIGINT, marker -> marker.id),
-          new SqlColumn<>("number", SqlType.BIGINT, marker -> marker.number),
-          new SqlColumn<>("at", SqlType.TIME, marker -> Instant.now()));
+          new SqlColumn<>("id", SqlType.BIGINT, each -> each.marker.id),
+          new SqlColumn<>("number", SqlType.BIGINT, each -> each.marker.number),
+          new SqlColumn<>("at", SqlType.TIME, each -> Instant.now()),
+          new SqlColumn<>("unused", SqlType.BIGINT, Increment::unusedSettingId));
 
   private final Queue<CommitMarker> free = new ConcurrentLinkedQueue<>();
   private final StoreSessionFactory sessions;
@@ -129,7 +134,8 @@ final class CommitMarkers {
             table,
             INCREMENT,
             "transaction_number = d.number, used_at = d.at",
-            "t.transaction_number < d.number");
+            "t.transaction_number < d.number AND NOT EXISTS (SELECT 1 FROM %s AS s WHERE s.id = d.unused)"
+                .formatted(tables.name(Table.SETTINGS.name())));
   }
 
   /** Returns a marker that no other commit is using, with a new number. */
@@ -187,10 +193,11 @@ final class CommitMarkers {
 
   /**
    * Returns the statement that raises the marker's row to its number. Every commit includes this
-   * statement.
+   * statement, so it also checks {@link Changes#unusedSettingId}; no setting has the id 0.
    */
-  SqlStatement increment(CommitMarker marker) {
-    return new SqlStatement.Update<>(increment, INCREMENT, List.of(marker));
+  SqlStatement increment(CommitMarker marker, Changes changes) {
+    var item = new Increment(marker, changes.unusedSettingId().orElse(0));
+    return new SqlStatement.Update<>(increment, INCREMENT, List.of(item));
   }
 
   /**

@@ -26,7 +26,7 @@ class JoinedFirstPaymentsTest {
 
   private List<Order> openWithOrders(DatabaseKind kind, int count) {
     shop = new TransactionalShopFixture(kind);
-    assertThat(shop.rows(Table.SETTINGS)).isEmpty();
+    assertThat(settings(shop)).isEmpty();
     return Stream.generate(() -> Checkout.by(shop.user(0)).item(shop.option(1).id(), 1))
         .limit(count)
         .map(cart -> shop.engine.orders().place(cart).orElseThrow())
@@ -56,7 +56,7 @@ class JoinedFirstPaymentsTest {
                     snapshots::arriveAndAwaitAdvance, () -> pay(shop.engine, orders.get(i))));
 
     assertThat(paid).map(order -> order.toPay().amount()).containsOnly(0L);
-    assertThat(shop.rows(Table.SETTINGS)).map(SettingRow::name).containsExactly("refund tracking");
+    assertThat(settings(shop)).map(SettingRow::name).containsExactly("refund tracking");
   }
 
   @OnEachDatabase
@@ -68,13 +68,20 @@ class JoinedFirstPaymentsTest {
     shop.after(
         () -> {
           pay(shop.otherProcess, orders.get(0));
-          stored.addAll(shop.rows(Table.SETTINGS));
+          stored.addAll(settings(shop));
         },
         () -> shop.engine.orders().cancel(pay(shop.engine, second).id()).orElseThrow());
 
     assertThat(shop.engine.payments().pendingRefunds(second.id()))
         .map(PendingRefund::amount)
         .containsExactly(second.toPay());
-    assertThat(shop.rows(Table.SETTINGS)).hasSize(1).isEqualTo(stored);
+    assertThat(settings(shop)).hasSize(1).isEqualTo(stored);
+  }
+
+  /** Returns the settings without the shop's switches. */
+  private static List<SettingRow> settings(TransactionalShopFixture shop) {
+    return shop.rows(Table.SETTINGS).stream()
+        .filter(row -> row.id() < SettingRow.FIRST_SWITCH)
+        .toList();
   }
 }

@@ -1,0 +1,160 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.OrderingEngineBuilder;
+import io.orderingengine.catalog.BestSeller;
+import io.orderingengine.contract.support.TestMaintenance;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.EventType;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderingStore;
+import io.orderingengine.spi.Table;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests that events and best sellers are switched on and off for all engines of a shop. */
+public abstract class ShopSwitchesContract extends StoreContract {
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final Delivery DISCARD = Delivery.to(event -> {});
+
+  private final List<OrderingEngine> others = new ArrayList<>();
+
+  @AfterEach
+  void closeOtherEngines() {
+    others.forEach(OrderingEngine::close);
+  }
+
+  private OrderingEngineBuilder builder() {
+    return OrderingEngine.builder().manualMaintenance().store(store).clock(clock);
+  }
+
+  private OrderingEngine start(OrderingEngineBuilder builder) {
+    others.add(builder.build());
+    return others.get(others.size() - 1);
+  }
+
+  /** Returns a cart of a shop in which both features are off. */
+  private Checkout cartWithBothOff() {
+    Checkout cart = cart(user(1_000), option(10, 100), 1);
+    start(builder().events(false).bestSellers(false));
+    return cart;
+  }
+
+  private static OrderId buy(OrderingEngine process, Checkout cart) {
+    return process.orders().checkout(cart).orElseThrow().id();
+  }
+
+  private static List<OrderId> deliverPaid(OrderingEngine process) {
+    List<OrderId> paid = new CopyOnWriteArrayList<>();
+    TestMaintenance.deliverEvents(
+        process,
+        Delivery.to(
+            event -> {
+              if (event.type() == EventType.ORDER_PAID) {
+                paid.add(event.orderId());
+              }
+            }));
+    return paid;
+  }
+
+  @Test
+  void engineWithoutSettingsHasTheFeaturesOfItsShop() {
+    OrderingEngine web = start(builder());
+
+    OrderId order = buy(web, cart(user(1_000), option(10, 100), 2));
+
+    assertThat(deliverPaid(engine)).containsExactly(order);
+    assertThat(web.catalog().bestSellers(DAY, 5)).map(BestSeller::units).containsExactly(2L);
+  }
+
+  @Test
+  @Tag("storage")
+  void runningEngineFollowsWithItsNextCommit() {
+    Checkout cart = cartWithBothOff();
+    OrderingEngine web = start(builder());
+    buy(web, cart);
+    buy(web, cart); // from now on, a grouping engine commits without a read
+
+    OrderingEngine worker = start(builder().eventDelivery(DISCARD));
+    OrderId first = buy(web, cart);
+    start(builder().bestSellers(true));
+    OrderId second = buy(web, cart);
+
+    assertThat(deliverPaid(worker)).containsExactlyInAnyOrder(first, second);
+    assertThat(worker.catalog().bestSellers(DAY, 5)).map(BestSeller::units).containsExactly(1L);
+  }
+
+  @Test
+  void deliveryThatIsSetAfterTheBuildSwitchesEventsOn() {
+    Checkout cart = cartWithBothOff();
+    OrderingEngine web = start(builder());
+    OrderingEngine worker = start(builder());
+
+    MaintenanceSettings.of(worker.maintenance()).eventDelivery(DISCARD);
+
+    assertThat(web.events().waiting().count()).isEqualTo(engine.events().waiting().count());
+    OrderId order = buy(web, cart);
+    assertThat(deliverPaid(worker)).containsExactly(order);
+  }
+
+  @Test
+  void switchingOffAppliesToAllEnginesAndKeepsTheWaitingEvents() {
+    Checkout cart = cart(user(1_000), option(10, 100), 1);
+    OrderId earlier = buy(engine, cart);
+    var counts = store.queries().chunk(Table.SALES, 0, 10);
+
+    OrderingEngine switcher = start(builder().events(false).bestSellers(false));
+    buy(engine, cart);
+
+    assertThat(deliverPaid(switcher)).containsExactly(earlier);
+    assertThat(store.queries().chunk(Table.SALES, 0, 10)).isEqualTo(counts);
+    OrderingEngine restarted = start(builder());
+    assertThatIllegalStateException()
+        .isThrownBy(restarted::events)
+        .withMessageContaining("events(true)");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> engine.catalog().bestSellers(DAY, 5))
+        .withMessageContaining("bestSellers(true)");
+  }
+
+  @Test
+  void unchangedSettingsAreNotStoredAgain() {
+    var stored = store.queries().chunk(Table.SETTINGS, 0, 10);
+    reopen();
+    assertThat(store.queries().chunk(Table.SETTINGS, 0, 10)).isEqualTo(stored).hasSize(2);
+  }
+
+  @Test
+  void readOnlyStoreGetsTheSwitchOnceItAcceptsWrites() {
+    Checkout cart = cartWithBothOff();
+    var isFrozen = new AtomicBoolean(true);
+    OrderingStore frozen =
+        new ForwardingStore(store) {
+          @Override
+          public boolean isReadOnly() {
+            return isFrozen.get();
+          }
+        };
+    OrderingEngine worker = start(builder().store(frozen).eventDelivery(DISCARD));
+    OrderingEngine web = start(builder());
+    assertThatIllegalStateException().isThrownBy(web::events);
+
+    isFrozen.set(false);
+    expire(worker);
+
+    OrderId order = buy(web, cart);
+    assertThat(deliverPaid(worker)).containsExactly(order);
+  }
+}
