@@ -282,11 +282,11 @@ final class OrderPageInBrowserTest {
       visit.emulateScreen(width, "light");
       for (String page : List.of("reports", "packing-slips", "orders")) {
         open(page, "table");
-        visit.screenshotOfPage("arabic-%s-%s".formatted(page, width));
+        visit.screenshot("arabic-%s-%s".formatted(page, width));
         assertThat(visit.evaluate("document.documentElement.scrollWidth <= " + width)).isTrue();
       }
       open(id);
-      visit.screenshotOfPage("arabic-order-" + width);
+      visit.screenshot("arabic-order-" + width);
     }
 
     assertThat(visit.find(".items").getRect().getX())

@@ -169,6 +169,18 @@ final class AddedLanguageTest {
   }
 
   @Test
+  void eachQuantityStaysWithItsItemFromRightToLeft() throws Exception {
+    String note = "1 × Mug, 2 × Shirt";
+    Order order =
+        shop.payByCard(cart.item(shop.shirt(10).get(0), 2).metadata("note", note), "pi_1");
+    shop.language = "ar";
+
+    assertThat(shop.loadedPage("orders")).contains("1 × Mug, &rlm;2 × Shirt");
+    assertThat(shop.page("orders.csv")).contains(note);
+    assertThat(shop.loadedPage("act?do=metadata&id=" + order.id())).contains(note + "</textarea>");
+  }
+
+  @Test
   void unreadableFileIsLeftOutAndARegionServesItsLanguage() {
     byte[] brokenEscape = {'A', '=', '\\', 'u', 'x'};
     var languages = new Languages(List.of(file("fr", brokenEscape), file("pt_BR", new byte[0])));

@@ -4,12 +4,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 
 /** An HTML fragment. Only this class writes markup; all other values are escaped as text. */
 public record Html(String markup) {
   private static final Set<String> VOID_ELEMENTS = Set.of("meta", "link", "input", "base");
+
+  /** Matches a text area or a tag, which must stay as it is, or the comma before a quantity. */
+  private static final Pattern NEXT_ITEM =
+      Pattern.compile("(?s)<textarea.*?</textarea>|<[^>]*>|(, )(?=\\d+ × )");
 
   public static final Html NOTHING = new Html("");
 
@@ -81,6 +86,15 @@ public record Html(String markup) {
 
   private static String text(Object value) {
     return HtmlUtils.htmlEscape(value.toString(), "UTF-8");
+  }
+
+  /**
+   * Prepares the lists of items for a page that runs from right to left. Without a direction mark,
+   * a browser shows "2 × Mug, 1 × Shirt" there as "Mug, 1 × Shirt × 2".
+   */
+  public Html rightToLeft() {
+    return new Html(
+        NEXT_ITEM.matcher(markup).replaceAll(each -> each.group(1) == null ? "$0" : "$1&rlm;"));
   }
 
   /** Returns the content of the first section heading, if there is one. */

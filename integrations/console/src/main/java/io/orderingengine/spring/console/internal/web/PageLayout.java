@@ -54,10 +54,11 @@ record PageLayout(
   }
 
   Html render(Html content, int refreshSeconds) {
+    boolean isRightToLeft = Languages.isRightToLeft(context.language());
     return tag(
         "html",
         Map.of("lang", context.language().toLanguageTag()),
-        Languages.isRightToLeft(context.language()) ? Map.of("dir", "rtl") : null,
+        isRightToLeft ? Map.of("dir", "rtl") : null,
         tag(
             "head",
             tag("meta", Map.of("charset", "utf-8")),
@@ -87,7 +88,7 @@ record PageLayout(
                 "main",
                 Map.of("data-refresh", refreshSeconds),
                 ActionResultType.banner(context),
-                content),
+                isRightToLeft ? content.rightToLeft() : content),
             context.money().currency() == null
                 ? tag("footer", Map.of("class", "hint"), context.translate(Message.SMALLEST_UNIT))
                 : null));
