@@ -147,7 +147,8 @@ public abstract class FeatureInteractionsContract extends AbstractLedgerContract
           .isEqualTo(changed);
       assertThat(orders.shipments(order))
           .containsExactly(
-              new Shipment(shipment.id(), order, shipment.items(), reference, START, null));
+              new Shipment(
+                  shipment.id(), order, shipment.items(), reference, shipment.createdAt(), null));
     }
     assertThat(engine.catalog().stockLevel(mug)).contains(level);
     assertRejected(

@@ -4,19 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.Totals;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -170,5 +177,86 @@ public abstract class HistoryOrderContract extends StoreContract {
             "deadline " + first + ", null",
             "deadline " + second + ", asked",
             "shipment reference, typo");
+  }
+
+  @Test
+  @Tag("storage")
+  void creditFollowsItsCancellationOnAClockThatStands() {
+    assertCreditFollowsCancellation(Duration.ZERO);
+  }
+
+  @Test
+  @Tag("storage")
+  void creditFollowsItsCancellationOnAClockThatIsBehind() {
+    assertCreditFollowsCancellation(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void creditFollowsItsCancellationOnAClockThatIsHoursBehind() {
+    assertCreditFollowsCancellation(Duration.ofHours(3));
+  }
+
+  private void assertCreditFollowsCancellation(Duration lag) {
+    receive(engine, order, "manual-1", 60);
+    clock.advance(lag);
+    try (OrderingEngine other = engine(store, clock)) {
+      receive(other, order, "duplicate", 60);
+    }
+    clock.advance(lag.multipliedBy(-2));
+    engine.orders().asStoreCredit().cancel(order).orElseThrow();
+
+    assertThat(history())
+        .endsWith(
+            "PAID 60 0/60",
+            "PAYMENT_RECEIVED 60 0/0",
+            "CANCELLED 100 -40/-60",
+            "STORE_CREDIT 60 0/0");
+    assertThat(totals().refunds().total()).isEqualTo(Money.of(100));
+    assertThat(totals().recovered().total()).isEqualTo(Money.ZERO);
+  }
+
+  @Test
+  @Tag("storage")
+  void twoEnginesKeepTheSequenceOfOneInstant() {
+    try (OrderingEngine other = engine(store, clock)) {
+      order = engine.orders().place(unpaidCart()).orElseThrow().id();
+      other.orders().waive(order, Money.of(200), "waiver").orElseThrow();
+      receive(engine, order, "card", 1_000);
+
+      assertThat(history()).endsWith("REFUNDED 200 0/0", "PAID 1000 0/800");
+      assertThat(totals().recovered().total()).isEqualTo(Money.ZERO);
+    }
+  }
+
+  @Test
+  void ordinaryOrderKeepsTheTimeOfAClockThatStands() {
+    order = engine.orders().place(unpaidCart()).orElseThrow().id();
+    receive(engine, order, "card", 1_000);
+    Order shipped = engine.orders().ship(order).orElseThrow();
+    engine.orders().refund(order, Money.of(100)).orElseThrow();
+
+    assertThat(List.of(shipped.payment().paidAt(), shipped.shippedAt()))
+        .containsOnly(clock.instant());
+    assertThat(engine.orders().history(order))
+        .extracting(OrderHistoryEntry::time)
+        .containsOnly(clock.instant());
+  }
+
+  @Test
+  void changeDoesNotFollowAClockThatWasDaysAhead() {
+    try (OrderingEngine ahead = engine(store, new ContractClock(START.plus(Duration.ofDays(2))))) {
+      ahead.orders().acceptUnpaid(order).orElseThrow();
+    }
+
+    assertThat(engine.orders().ship(order).orElseThrow().shippedAt()).isEqualTo(clock.instant());
+  }
+
+  private Checkout unpaidCart() {
+    return cart(ada, option(1_000, 1), 1).fromBalance(Money.ZERO);
+  }
+
+  private Totals totals() {
+    LocalDate day = LocalDate.ofInstant(START, ZoneOffset.UTC);
+    return engine.reports().totals(day, day, ZoneOffset.UTC).total();
   }
 }

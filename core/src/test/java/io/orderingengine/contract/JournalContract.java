@@ -86,7 +86,7 @@ public abstract class JournalContract extends AbstractInvoiceContract {
     assertThat(journal(3))
         .containsExactly(
             new JournalLine(
-                clock.instant(),
+                clock.instant().plusNanos(2_000), // after the lease and the start of the attempt
                 JournalLine.Type.REFUND_SENT,
                 order,
                 ada,

@@ -167,7 +167,7 @@ public abstract class ParcelsContract extends StoreContract {
     assertThat(engine.orders().voidShipment(order, mistake.id()).orElseThrow()).isEqualTo(voided);
     assertThat(engine.orders().shipments(order))
         .extracting(Shipment::id, Shipment::voidedAt)
-        .containsExactly(tuple(mistake.id(), START));
+        .containsExactly(tuple(mistake.id(), START.plusNanos(1_000)));
     assertLevel(5, 4, 1);
     engine.orders().cancel(order).orElseThrow();
     assertLevel(5, 0, 5);

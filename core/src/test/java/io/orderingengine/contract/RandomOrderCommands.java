@@ -14,6 +14,7 @@ import io.orderingengine.order.SeveralShipments;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.ShipmentItem;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +131,12 @@ final class RandomOrderCommands {
   }
 
   void voidAllMistakes() {
-    order.validParcels().filter(parcel -> parcel.isMistake).toList().forEach(this::voidParcel);
+    Instant time = now;
+    for (Parcel parcel : order.validParcels().filter(each -> each.isMistake).toList()) {
+      voidParcel(parcel);
+      parcel.voidedAt = time;
+      time = time.plus(1, ChronoUnit.MICROS); // the next change follows this one
+    }
   }
 
   private void voidParcel(Parcel parcel) {

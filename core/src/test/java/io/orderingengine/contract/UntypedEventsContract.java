@@ -142,9 +142,9 @@ abstract class UntypedEventsContract extends AbstractLedgerContract {
   void laterRefundTakesTheMatchThatAChargebackGivesUp() {
     refundWithoutAnId(300);
     record(PaymentEvent.refunded("c", "re_1", Money.of(100)));
-    returnedAsRefund(150);
-    record(PaymentEvent.refunded("c", "re_2", Money.of(120)));
-    assertThat(reversed("dp", 150).heldFromProviders()).isEqualTo(Money.of(550));
+    returnedAsRefund(200);
+    record(PaymentEvent.refunded("c", "re_2", Money.of(200)));
+    assertThat(reversed("dp", 200).heldFromProviders()).isEqualTo(Money.of(500));
     assertThat(pending()).isEmpty();
   }
 

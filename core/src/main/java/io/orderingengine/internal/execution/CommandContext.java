@@ -56,6 +56,11 @@ public record CommandContext(
   }
 
   @Override
+  public boolean hasIssued(long id) {
+    return idAllocator.hasIssued(id);
+  }
+
+  @Override
   public String key(long id) {
     return idAllocator.key(id);
   }

@@ -18,14 +18,18 @@ public final class IdAllocator {
    */
   private final long keyPrefix = UUID.randomUUID().getMostSignificantBits();
 
-  private final AtomicReference<Block> current = new AtomicReference<>(new Block(0, 0));
+  private final AtomicReference<Block> current = new AtomicReference<>(new Block(0, 0, 0));
 
   /** The unused ids from {@code next} (inclusive) to {@code end} (exclusive). */
   private static final class Block {
     final AtomicLong next;
     final long end;
 
-    Block(long first, int size) {
+    /** The first id of the blocks that this allocator has reserved without a gap up to this one. */
+    final long ownedFrom;
+
+    Block(long first, int size, long ownedFrom) {
+      this.ownedFrom = ownedFrom;
       next = new AtomicLong(first);
       end = first + size;
     }
@@ -34,6 +38,12 @@ public final class IdAllocator {
   /** Returns a globally unique key for a row, formatted as a UUID, for use in other systems. */
   String key(long id) {
     return new UUID(keyPrefix, id).toString();
+  }
+
+  /** Returns false for the ids of other engines, and for own ids that are older than theirs. */
+  boolean hasIssued(long id) {
+    Block block = Objects.requireNonNull(current.get());
+    return id >= block.ownedFrom && id < block.end;
   }
 
   /**
@@ -50,7 +60,9 @@ public final class IdAllocator {
         return first;
       }
       if (current.get() == block) {
-        var fresh = new Block(store.reserveIds(OrderingStore.MAX_IDS), OrderingStore.MAX_IDS);
+        long start = store.reserveIds(OrderingStore.MAX_IDS);
+        long ownedFrom = start == block.end ? block.ownedFrom : start;
+        var fresh = new Block(start, OrderingStore.MAX_IDS, ownedFrom);
         current.compareAndSet(block, fresh);
       }
     }

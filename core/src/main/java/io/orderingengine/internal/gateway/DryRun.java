@@ -48,6 +48,11 @@ final class DryRun {
     }
 
     @Override
+    public boolean hasIssued(long id) {
+      return true;
+    }
+
+    @Override
     public String key(long id) {
       return "dry-run-" + id;
     }

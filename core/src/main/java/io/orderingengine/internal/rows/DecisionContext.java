@@ -15,7 +15,7 @@ import io.orderingengine.spi.UniqueKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.function.Function;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +23,23 @@ import org.jspecify.annotations.Nullable;
  * time and new ids, and collects the changes to write. Not thread-safe.
  */
 public final class DecisionContext implements Rows {
-  /**
-   * A row that is dated further ahead was not written by a running clock, but by a test or an
-   * import.
-   */
+  /** How far a command follows a row that it shares with other orders, such as a balance. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
+
+  /**
+   * How far a change follows its own order; enough for a wrong time zone. A time further ahead is
+   * plainly wrong, and following it would move today's money into the reports of a distant day.
+   */
+  private static final Duration MAX_ORDER_SKEW = Duration.ofDays(1);
 
   private final Rows rows;
   private final LaterReads later;
   private final Instant clockTime;
   private Instant now;
+
+  /** The time without regard to any order, at which each order of a batch starts. */
+  private Instant sharedTime;
+
   private final IdGenerator ids;
   private final boolean countsSales;
   private final Changes.Builder changes = Changes.builder();
@@ -49,6 +56,7 @@ public final class DecisionContext implements Rows {
     this.rows = rows;
     this.clockTime = now;
     this.now = now;
+    this.sharedTime = now;
     this.ids = ids;
     this.countsSales = countsSales;
   }
@@ -70,6 +78,7 @@ public final class DecisionContext implements Rows {
   public void follow(Instant changedAt) {
     if (changedAt.isAfter(now) && changedAt.isBefore(clockTime.plus(MAX_CLOCK_SKEW))) {
       dateAfter(changedAt);
+      sharedTime = now;
     }
   }
 
@@ -78,20 +87,29 @@ public final class DecisionContext implements Rows {
     now = time.plus(1, ChronoUnit.MICROS);
   }
 
-  /** {@linkplain #follow Follows} the last change of each order and balance among the keys. */
-  public void followRows(RowKeys keys) {
-    follow(Table.ORDERS, keys, OrderRow::modifiedAt);
-    follow(Table.BALANCES, keys, BalanceRow::modifiedAt);
-  }
-
-  private <R extends Row> void follow(
-      Table<R> table, RowKeys keys, Function<R, Instant> changedAt) {
-    for (long id : keys.ids(table).toArray()) {
-      R row = rows.find(table, id);
+  /** {@linkplain #follow Follows} the last change of each balance among the keys. */
+  public void followBalances(RowKeys keys) {
+    for (long id : keys.ids(Table.BALANCES).toArray()) {
+      BalanceRow row = rows.find(Table.BALANCES, id);
       if (row != null) {
-        follow(changedAt.apply(row));
+        follow(row.modifiedAt());
       }
     }
+  }
+
+  /** Sets {@link #now} for the change of one order, to a time after its earlier changes. */
+  public void followOrder(List<Instant> changes) {
+    now = sharedTime;
+    for (Instant changedAt : changes) {
+      if (!changedAt.isBefore(now) && changedAt.isBefore(clockTime.plus(MAX_ORDER_SKEW))) {
+        dateAfter(changedAt);
+      }
+    }
+  }
+
+  /** Returns whether this engine has {@linkplain IdGenerator#hasIssued issued} the id. */
+  public boolean hasIssued(long id) {
+    return ids.hasIssued(id);
   }
 
   /** Returns the way to read what the command's keys could not name. */
@@ -203,7 +221,8 @@ public final class DecisionContext implements Rows {
     var overlay = new UncommittedRowOverlay(rows);
     overlay.apply(first);
     var next = new DecisionContext(overlay, later, clockTime, ids, countsSales);
-    next.now = now;
+    next.now = now.isBefore(clockTime.plus(MAX_CLOCK_SKEW)) ? now : sharedTime;
+    next.sharedTime = next.now;
     next.changes.add(first);
     return next;
   }

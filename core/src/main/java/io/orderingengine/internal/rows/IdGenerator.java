@@ -6,6 +6,11 @@ public interface IdGenerator {
   long next();
 
   /**
+   * Returns whether this generator is known to have issued the id. Its next ids are then higher.
+   */
+  boolean hasIssued(long id);
+
+  /**
    * Returns a row's idempotency key for external systems. The key has 36 characters and is unique
    * across shops.
    */

@@ -56,6 +56,32 @@ public abstract class BooksContract {
   }
 
   @Test
+  void equalAndSlowClocksChangeNeitherHistoriesNorClosedDays() {
+    long from = Long.getLong("books.from", 1);
+    for (long seed = from; seed < from + Long.getLong("books.seeds", seeds() / 2); seed++) {
+      List<String> expected = books(seed, Duration.ofSeconds(1), Duration.ZERO);
+      for (long minutes : List.of(0, 1, 180)) {
+        List<String> actual = books(seed, Duration.ZERO, Duration.ofMinutes(minutes));
+        for (int i = 0; i < expected.size(); i++) {
+          assertThat(actual.get(i))
+              .as("-Dbooks.from=%s, with a clock that is %s minutes behind", seed, minutes)
+              .isEqualTo(expected.get(i));
+        }
+      }
+    }
+  }
+
+  private List<String> books(long seed, Duration tick, Duration lag) {
+    try (StoreFixture fixture = newFixture();
+        var shop = new ClockedShop(fixture.open(), seed, tick, lag)) {
+      return shop.run();
+    } catch (AssertionError | RuntimeException failure) {
+      throw new AssertionError(
+          "-Dbooks.from=%s, lag %s: %s".formatted(seed, lag, failure.getMessage()), failure);
+    }
+  }
+
+  @Test
   void daysAddUpToAnyPeriod() {
     try (StoreFixture fixture = newFixture()) {
       new DailyActivity(Long.getLong("books.from", 1)).run(fixture.open(), 20);

@@ -342,11 +342,20 @@ public final class BooksVerifier {
     if (activity.timing == ClockMode.SKEWED) {
       assertThat(balance.amount())
           .isEqualTo(books.changes(user).stream().mapToLong(Change::amount).sum());
+    } else if (activity.timing == ClockMode.FROZEN) {
+      assertThat(changes)
+          .as("statement of %s", user)
+          .usingElementComparator(Comparator.comparing(BooksVerifier::withoutTime))
+          .containsExactlyInAnyOrderElementsOf(books.changes(user));
     } else {
       assertThat(changes)
           .as("statement of %s", user)
           .containsExactlyInAnyOrderElementsOf(books.changes(user));
     }
+  }
+
+  private static String withoutTime(Change change) {
+    return change.amount() + " of order " + change.order();
   }
 
   private static Change change(BalanceEntry entry) {

@@ -138,7 +138,9 @@ public final class RandomShopActivity {
   private void tick() {
     if (random.oneIn(40)) {
       LocalDate tomorrow = LocalDate.ofInstant(clock.instant().plusSeconds(1), zone).plusDays(1);
-      clock.set(tomorrow.atStartOfDay(zone).toInstant().minusNanos(random.oneIn(2) ? 0 : 1_000));
+      // While the clock stands, each change of an order takes a microsecond.
+      long early = timing == ClockMode.FROZEN ? 1_000_000 : 1_000;
+      clock.set(tomorrow.atStartOfDay(zone).toInstant().minusNanos(random.oneIn(2) ? 0 : early));
     } else if (random.oneIn(timing == ClockMode.TICKING ? 4 : 15)) {
       clock.advance(Duration.ofSeconds(random.upTo(20_000)));
     } else if (timing != ClockMode.FROZEN) {

@@ -4,7 +4,11 @@ import io.orderingengine.contract.model.ModelState.Order;
 import io.orderingengine.payment.PaymentEvent;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The model's record of one provider payment and its events. */
 final class ModelPayment {
@@ -29,6 +33,14 @@ final class ModelPayment {
    */
   long sentWithoutId;
 
+  /** The value of {@link #sentWithoutId} before any event matched it. */
+  long firstSentWithoutId;
+
+  /** The ids of the refunds that have matched a part of {@link #sentWithoutId}. */
+  final Set<String> matchedIds = new HashSet<>();
+
+  private final Set<String> idsBeforeSum = new HashSet<>();
+
   /** The part of the refunds that an operator paid without the provider. */
   long refundedManually;
 
@@ -50,6 +62,33 @@ final class ModelPayment {
 
   static boolean isRefund(PaymentEvent.Type type) {
     return type == PaymentEvent.Type.REFUNDED || type == PaymentEvent.Type.REFUND_FAILED;
+  }
+
+  void sendWithoutId(long amount) {
+    sentWithoutId = amount;
+    firstSentWithoutId = amount;
+    refundIds().forEach(idsBeforeSum::add);
+  }
+
+  private Stream<String> refundIds() {
+    return events.keySet().stream().filter(e -> isRefund(e.type())).map(Identity::id).distinct();
+  }
+
+  /** Returns whether a new refund and some reported ones add up to the sum, or to its rest. */
+  boolean completesSum(long amount) {
+    List<String> parts =
+        refundIds().filter(id -> !idsBeforeSum.contains(id) && !id.equals(untypedId)).toList();
+    List<String> unmatched = parts.stream().filter(id -> !matchedIds.contains(id)).toList();
+    return addUp(parts, firstSentWithoutId - amount) || addUp(unmatched, sentWithoutId - amount);
+  }
+
+  private boolean addUp(List<String> ids, long sum) {
+    if (sum <= 0 || ids.isEmpty()) {
+      return sum == 0;
+    }
+    List<String> rest = ids.subList(1, ids.size());
+    return addUp(rest, sum)
+        || addUp(rest, sum - amountOf(new Identity(PaymentEvent.Type.REFUNDED, ids.get(0))));
   }
 
   boolean has(PaymentEvent.Type type, String id) {

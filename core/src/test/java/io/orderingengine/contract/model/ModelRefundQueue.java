@@ -35,6 +35,7 @@ final class ModelRefundQueue {
 
   Instant leasedUntil = Instant.MIN;
   int keys;
+  private Instant newest = Instant.MIN;
 
   static final class Pending {
     final long amount;
@@ -83,16 +84,22 @@ final class ModelRefundQueue {
       return null;
     }
     boolean wasAttempted = replaced != null && (replaced == failed || replaced.attempts > 0);
-    return add(new Pending(owed - sum(), wasAttempted ? replaced.since : now));
+    return add(new Pending(owed - sum(), wasAttempted ? replaced.since : inSequence(now)));
   }
 
   /** Adds a pending refund for each amount, as long as all together stay within {@code owed}. */
   void addUpTo(long owed, List<Long> amounts, Instant now) {
     for (long amount : amounts) {
       if (sum() < owed) {
-        add(new Pending(Math.min(amount, owed - sum()), now));
+        add(new Pending(Math.min(amount, owed - sum()), inSequence(now)));
       }
     }
+  }
+
+  /** Gives each new refund its own time, even if the clock stands. */
+  private Instant inSequence(Instant now) {
+    newest = now.isAfter(newest) ? now : newest.plusNanos(1);
+    return newest;
   }
 
   private Pending add(Pending refund) {

@@ -234,6 +234,9 @@ final class PaymentRules {
       payment.sentWithoutId = unnamed;
       return outOfRange(payment);
     }
+    if (payment.sentWithoutId < unnamed) {
+      payment.matchedIds.add(c.id());
+    }
     if (c.type() == PaymentEvent.Type.REFUNDED
         && payment.has(PaymentEvent.Type.REFUND_FAILED, c.id())) {
       return ResultFormat.line(
@@ -312,6 +315,9 @@ final class PaymentRules {
 
       // Refunds and chargebacks that arrived before the payment apply after the order is paid.
       return paid(order, payment);
+    }
+    if (!order.is("CANCELLED") && order.reference == null && kept(order) == 0) {
+      order.rowModified = model.modified(order.lastChange());
     }
     return changed(order, payment, kept(order) != kept || releasable(order) > 0);
   }
@@ -415,12 +421,14 @@ final class PaymentRules {
 
   private String markRefundsSent(Order order) {
     BigInteger owed = owed(order);
-    if (owed.signum() == 0 || accepted(order).size() > 1) {
+    if (owed.signum() == 0
+        || accepted(order).size() > 1
+        || order.payments.stream().anyMatch(payment -> payment.firstSentWithoutId > 0)) {
       return ResultFormat.NOTHING;
     }
     long surplus = surplus(order);
     for (ModelPayment payment : order.payments) {
-      payment.sentWithoutId += payment.isRefused ? Math.max(0, held(payment)) : surplus;
+      payment.sendWithoutId(payment.isRefused ? Math.max(0, held(payment)) : surplus);
     }
     return ResultFormat.line("unidentified", order.id, owed);
   }

@@ -494,11 +494,15 @@ class ReferenceModel {
   }
 
   /**
-   * Returns how much of a refund event's amount matches earlier refunds that were marked as sent
-   * without a refund id.
+   * Returns how much of the refunds that were marked as sent without a refund id is replaced by a
+   * new refund event.
    */
   long matchedAmount(ModelPayment payment, long amount) {
-    return Math.min(payment.sentWithoutId, amount);
+    if (payment.completesSum(amount)) {
+      return payment.sentWithoutId;
+    }
+    long unrefunded = payment.received - payment.sentWithoutId - payment.refunded();
+    return amount > unrefunded ? Math.min(payment.sentWithoutId, amount) : 0;
   }
 
   long owed(Order order, long surplus) {

@@ -2,9 +2,11 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.contract.support.StoredPayments;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
@@ -13,8 +15,12 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.math.BigInteger;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Writes the rows of each {@link Call.OnRows} into the engine's store. */
 record StoredRowsDriver(
@@ -51,29 +57,41 @@ record StoredRowsDriver(
     return ResultFormat.line("untyped", c.order());
   }
 
-  /** Leaves the order's version alone, because the model does not know the number of rows. */
+  /**
+   * Replaces each payment's pending refunds with one sum, as an import stores it, once per order.
+   * Leaves the order's version alone, because the model does not know the number of rows.
+   */
   private String markRefundsSent(OrderId order, long number) {
-    List<RepaymentRow> pending =
-        ledger(order).stream().filter(row -> row.doneAt() == null).toList();
-    if (pending.isEmpty() || acceptedPayments(order) > 1) {
+    List<RepaymentRow> all = ledger(order);
+    List<RepaymentRow> pending = all.stream().filter(row -> row.doneAt() == null).toList();
+    if (pending.isEmpty()
+        || acceptedPayments(order) > 1
+        || all.stream().anyMatch(row -> row.idempotencyKey() == null && row.kind() == null)
+        || all.stream().anyMatch(row -> row.matchedAmount() != null)) {
       return ResultFormat.NOTHING;
     }
+    Instant last = Collections.max(all.stream().map(RepaymentRow::modifiedAt).toList());
+    Instant time = Collections.max(List.of(last.plus(1, ChronoUnit.MICROS), clock.instant()));
     Changes.Builder changes = Changes.builder();
-    BigInteger sum = BigInteger.ZERO;
+    Map<String, Long> sums = new TreeMap<>();
     for (RepaymentRow row : pending) {
-      changes.update(Table.REPAYMENTS, row, sent(row));
-      sum = sum.add(BigInteger.valueOf(row.amount()));
+      Map<String, Object> withdrawn =
+          Map.of("done_at", time, "failed_at", time, "modified_at", time);
+      changes.update(Table.REPAYMENTS, row, ColumnValues.with(Table.REPAYMENTS, row, withdrawn));
+      sums.merge(row.reference(), row.amount(), Math::addExact);
     }
+    String reason = RepaymentReason.REFUND.name();
+    sums.forEach(
+        (payment, sum) ->
+            changes.insert(
+                Table.REPAYMENTS,
+                RepaymentRow.imported(
+                    store.reserveIds(1), order.value(), reason, payment, sum, time)));
     store.commit(changes.build());
-    return ResultFormat.line("unidentified", number, sum);
-  }
-
-  private RepaymentRow sent(RepaymentRow row) {
-    Object doneAt = Collections.max(List.of(row.modifiedAt(), clock.instant()));
-    return Table.REPAYMENTS.row(
-        Table.REPAYMENTS.columns().stream()
-            .map(column -> column.name().equals("done_at") ? doneAt : column.get(row))
-            .toArray());
+    return ResultFormat.line(
+        "unidentified",
+        number,
+        sums.values().stream().map(BigInteger::valueOf).reduce(BigInteger.ZERO, BigInteger::add));
   }
 
   private long acceptedPayments(OrderId order) {

@@ -184,6 +184,7 @@ final class AuditFixture {
     OrderId matched = refund(paid("matched"), 300);
     StoredPayments.sentWithoutId(engine, store, pendingRefund(matched));
     record(matched, refunded("matched", "re_5", Money.of(100)));
+    record(matched, refunded("matched", "re_7", Money.of(200)));
     StoredPayments.untypedEvent(
         engine, store, paid("untyped"), reversed("untyped", "re_6", Money.of(200)));
   }

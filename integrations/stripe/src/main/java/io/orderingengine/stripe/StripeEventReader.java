@@ -152,8 +152,8 @@ record StripeEventReader(StripeClient client, StripeCurrency currency) {
   }
 
   /**
-   * Returns a list's items oldest first, unlike Stripe. The ledger matches the first refunds that
-   * it gets with an imported sum, so a new refund must come last.
+   * Returns a list's items oldest first, unlike Stripe. The old refunds then replace an imported
+   * sum before a new refund can be taken for one of its parts.
    */
   private static <T extends HasId> List<T> all(StripeCollection<T> firstPage) {
     List<T> items = new ArrayList<>();

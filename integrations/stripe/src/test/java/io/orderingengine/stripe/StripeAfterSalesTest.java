@@ -98,7 +98,6 @@ final class StripeAfterSalesTest extends StripeFixture {
     assertThat(stripe.checkoutUrl(topUp, "https://shop.example/thanks")).isEmpty();
   }
 
-  /** An import stores earlier refunds as one sum without ids, which the oldest refunds use up. */
   @Test
   void refundsAreListedOldestFirst() throws Exception {
     String payment = pay();

@@ -2,6 +2,7 @@ package io.orderingengine.internal.command.order;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.order.mapper.ChangeSequence;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.order.model.GracePeriod;
 import io.orderingengine.internal.order.model.OrderFacts;
@@ -47,10 +48,11 @@ public record ExpireOrders(List<PrefetchedOrder> orders, GracePeriod grace)
     if (!orders.stream().allMatch(prefetched -> prefetched.isCurrent(context))) {
       return Decision.outdated();
     }
-    context.followRows(keys());
+    context.followBalances(keys());
     int expired = 0;
     List<Long> broken = new ArrayList<>();
     for (PrefetchedOrder prefetched : orders) {
+      ChangeSequence.append(prefetched, context);
       var update = new OrderUpdate(prefetched, OrderChangeOptions.NONE, context);
       SalesOrder order = update.order();
       if (!order.isOverdue()) {

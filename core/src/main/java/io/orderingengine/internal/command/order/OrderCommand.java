@@ -3,6 +3,7 @@ package io.orderingengine.internal.command.order;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.order.mapper.ChangeSequence;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderChanged;
@@ -54,7 +55,6 @@ public record OrderCommand<T>(
   @Override
   public Decision<T> decide(DecisionContext context) {
     RowKeys keys = keys();
-    context.followRows(keys);
     if (!prefetched.isCurrent(context) || hasUnknownPayment(keys, context)) {
       return Decision.outdated();
     }
@@ -63,6 +63,8 @@ public record OrderCommand<T>(
       return Decision.reject(
           new OrderChanged(OrderId.of(row.id()), options.version(), row.version()));
     }
+    context.followBalances(keys);
+    ChangeSequence.append(prefetched, context);
     if (!operation.prepare().test(prefetched, context)) {
       return Decision.needsRows();
     }

@@ -5,6 +5,7 @@ import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.order.mapper.ChangeSequence;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
@@ -57,10 +58,11 @@ public record PayOut(UserId userId, Money amount, PayoutSources sources, OrderCh
     if (available < amount.amount()) {
       return Decision.reject(new InsufficientBalance(userId, amount, Money.of(available)));
     }
-    context.followRows(keys());
+    context.followBalances(keys());
     long rest = amount.amount();
     for (PrefetchedOrder order : sources.topUps()) {
       long part = Math.min(rest, order.refundable());
+      ChangeSequence.append(order, context);
       var update = new OrderUpdate(order, options, context);
       update.order().payOut(part);
       update.saveOrThrow();

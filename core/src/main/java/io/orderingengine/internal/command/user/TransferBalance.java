@@ -40,7 +40,7 @@ public record TransferBalance(ChangeBalance withdrawal, ChangeBalance topUp)
 
   @Override
   public Decision<Balance> decide(DecisionContext context) {
-    context.followRows(keys()); // gives both entries one time, and so one day in the reports
+    context.followBalances(keys()); // gives both entries one time, and so one day in the reports
     Rejection rejection = withdrawal.apply(context);
     if (rejection == null) {
       rejection = topUp.apply(context);

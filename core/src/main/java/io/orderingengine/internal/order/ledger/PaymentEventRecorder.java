@@ -87,7 +87,7 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
     return payment
         .refunds()
         .filter(refund -> refund.isReported() && refund.key().equals(event.refundKey()))
-        .filter(refund -> !refund.isManual() && !RefundScheduler.wasEscalatedAsUnknown(refund))
+        .filter(refund -> !refund.isManual() && !UnknownOutcome.wasEscalated(refund))
         .findAny();
   }
 
@@ -120,6 +120,12 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
     }
     request.markSent(event.id(), ledger.now());
     return request;
+  }
+
+  /** Records that a refund which was reported without a key is the result of a request. */
+  void confirm(ProviderRefund request, ProviderRefund result) {
+    resolve(request, result);
+    new UnidentifiedRefundMatcher(ledger, ledger.payment(result.paymentId())).restore(result);
   }
 
   /**

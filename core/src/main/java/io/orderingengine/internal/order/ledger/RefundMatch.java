@@ -26,7 +26,7 @@ public final class RefundMatch {
   }
 
   /** Returns when the refund was last modified before the current command. */
-  Instant changedAt() {
+  public Instant changedAt() {
     return changedAt;
   }
 

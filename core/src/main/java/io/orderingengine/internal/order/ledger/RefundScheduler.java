@@ -1,6 +1,7 @@
 package io.orderingengine.internal.order.ledger;
 
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundInProgress;
 import io.orderingengine.payment.RefundNotPending;
 import io.orderingengine.payment.RefundOutcomeUnknown;
@@ -13,9 +14,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * is sent.
  */
 public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
-  private static final String UNKNOWN_OUTCOME = "the outcome of the request with the key ";
-
   /** A row that is dated further ahead was written by a wrong clock. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
@@ -131,11 +130,11 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
   /**
    * Begins an attempt to send the next refund, or releases the lease if no refund can be sent.
    *
-   * @param listed the ids of the payments whose events were fetched from the provider and recorded
-   *     under this lease
+   * @param listed the events that were fetched from the provider and recorded under this lease, by
+   *     payment id
    */
   public Optional<Attempt> begin(
-      Lease lease, Set<String> listed, Duration keyLifetime, Duration time) {
+      Lease lease, Map<String, List<PaymentEvent>> listed, Duration keyLifetime, Duration time) {
     RefundRetryState leased = ledger.refund(lease.refundId()).attempts();
     if (!ledger.clockTime().isBefore(lease.until())) {
       new FailedAttemptRecorder(ledger)
@@ -147,7 +146,8 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     }
     leased.endLease();
     if (!isLeased()) {
-      markChecked(refund -> listed.contains(refund.paymentId()));
+      listed.forEach(this::identifyResults);
+      markChecked(refund -> listed.containsKey(refund.paymentId()));
     }
     ProviderRefund next = next().orElse(null);
     return next == null || deferIfBlocked(next, keyLifetime.minus(time))
@@ -155,9 +155,24 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
         : Optional.of(begin(next, time));
   }
 
+  /**
+   * Counts each ambiguous report that the provider lists as a new refund. An old one would already
+   * have been in the listing that preceded the request.
+   */
+  private void identifyResults(String paymentId, List<PaymentEvent> listing) {
+    ProviderPayment payment = ledger.payment(paymentId);
+    for (ProviderRefund request :
+        payment.refunds().filter(ProviderRefund::hasUnknownOutcome).toList()) {
+      payment
+          .ambiguousResult(request)
+          .filter(report -> listing.stream().anyMatch(event -> report.hasProviderId(event.id())))
+          .ifPresent(report -> new PaymentEventRecorder(ledger).confirm(request, report));
+    }
+  }
+
   private Attempt begin(ProviderRefund refund, Duration time) {
     boolean isRepeat = refund.hasUnknownOutcome();
-    Instant unresolvedSince = refund.attempts().begin(ledger.now());
+    Instant unresolvedSince = refund.attempts().begin(requestTime());
     var request =
         new RefundRequest(
             orderId, refund.paymentId(), Money.of(refund.amount()), refund.reason(), refund.key());
@@ -183,6 +198,7 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
     return ledger
         .payment(request.paymentId())
         .candidateResult(request.attempts().unresolvedSince())
+        .filter(report -> report.match().amount() == 0)
         .isPresent();
   }
 
@@ -204,31 +220,27 @@ public record RefundScheduler(OrderId orderId, PaymentLedger ledger) {
       return false;
     }
     if (!isRepeatable(unknown, keyLifetime)) {
-      next.attempts().giveUp(describeUnknownOutcome(unknown));
+      next.attempts().giveUp(UnknownOutcome.describe(unknown, ledger.payment(unknown.paymentId())));
       return true;
     }
     next.attempts().waitFor(unknown.attempts());
     return unknown != next;
   }
 
+  /**
+   * Returns the time that measures a key's age. A slow clock could understate the age, and repeat
+   * an expired key. So could the time of changes while it is far ahead, because it then stands
+   * still.
+   */
+  private Instant requestTime() {
+    boolean isFarAhead = ledger.now().isAfter(ledger.clockTime().plus(DEFAULT_LEASE));
+    return isFarAhead ? ledger.clockTime() : ledger.now();
+  }
+
   private boolean isRepeatable(ProviderRefund refund, Duration keyLifetime) {
-    // Both times date changes. The clock alone could understate the age, and repeat an expired key.
-    Duration age = refund.attempts().ageOfRequest(ledger.now());
+    // The order's sequence can date a request some microseconds after it was sent.
+    Duration age = refund.attempts().ageOfRequest(requestTime()).plusMillis(1);
     return refund.isPending() && !refund.attempts().isExhausted() && age.compareTo(keyLifetime) < 0;
-  }
-
-  static boolean wasEscalatedAsUnknown(ProviderRefund refund) {
-    String error = refund.attempts().lastError();
-    return error != null && error.startsWith(UNKNOWN_OUTCOME + refund.key());
-  }
-
-  private static String describeUnknownOutcome(ProviderRefund refund) {
-    String error = refund.attempts().lastError();
-    if (error != null && wasEscalatedAsUnknown(refund)) {
-      return error;
-    }
-    String advice = UNKNOWN_OUTCOME + refund.key() + " is unknown: look it up at the provider";
-    return error == null ? advice : advice + ". Its last error: " + error;
   }
 
   /**

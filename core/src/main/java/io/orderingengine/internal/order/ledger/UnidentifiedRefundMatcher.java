@@ -3,6 +3,7 @@ package io.orderingengine.internal.order.ledger;
 import io.orderingengine.internal.order.ledger.ProviderRefund.State;
 import io.orderingengine.order.RepaymentReason;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,13 +17,16 @@ import org.jspecify.annotations.Nullable;
  * as lump sums from an upgrade or an import, and as refunds that the application sent itself. If a
  * payment has none, a reported refund is simply added as sent.
  *
- * <p>Otherwise the reported refund <em>consumes</em> unidentified refunds: it replaces them, up to
- * its own amount. A refund that the engine requested consumes nothing. The consumed amount is
- * stored, so that it can be restored if the engine turns out to have requested the refund.
+ * <p>Otherwise a report may be an old refund or a new one. It counts as new, until reported refunds
+ * add up to exactly one unidentified refund, or to all of them. Those reports then <em>consume</em>
+ * the unidentified refunds: they replace them. A report that the payment has no money left for
+ * cannot be new, and consumes at once. A refund that the engine requested consumes nothing. The
+ * consumed amount is stored, so that it can be restored if the engine turns out to have requested
+ * the refund.
  *
  * <p>A refund that is reported without an idempotency key may belong to a request with an unknown
- * outcome. Such a refund consumes nothing until a different refund is confirmed as that request's
- * result.
+ * outcome. If it may also be an old refund, it is <em>ambiguous</em>: it consumes, so that the
+ * request stays pending until a retry, a listing or an operator shows which it is.
  */
 public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment payment) {
 
@@ -34,15 +38,16 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
     Instant requestedAt = requestWithoutCandidate(amount);
     Optional<ProviderRefund> reused = Optional.empty();
     long matched = 0;
-    if (requestedAt == null) {
-      reused = unidentified().filter(refund -> refund.amount() == amount).findFirst();
-      matched = reused.isPresent() ? amount : consume(amount);
-    }
-    if (matched == 0) {
+    if (unidentified().findAny().isEmpty()) {
       reused =
           withAmount(amount)
               .filter(refund -> refund.isPending() && !refund.hasUnknownOutcome())
               .findFirst();
+    } else if (requestedAt == null) {
+      reused = unidentified().filter(refund -> refund.amount() == amount).findFirst();
+      matched = reused.isPresent() ? amount : match(amount, null);
+    } else if (amount <= ProviderPayment.sum(unidentified())) {
+      matched = consume(amount, unidentified());
     }
     RepaymentReason reason =
         matched == 0 ? RepaymentReason.RETURNED_ELSEWHERE : RepaymentReason.REFUND;
@@ -50,7 +55,87 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
     refund.markSent(providerId, ledger.now());
     refund.match().setAmount(matched);
     refund.attempts().markCandidateFor(requestedAt);
+    if (requestedAt != null && matched > 0) {
+      withAmount(amount)
+          .filter(request -> request.isPending() && request.hasUnknownOutcome())
+          .filter(request -> request.attempts().isExhausted())
+          .forEach(request -> request.attempts().giveUp(UnknownOutcome.describe(request, payment)));
+    }
     return refund;
+  }
+
+  /**
+   * Consumes the unidentified refunds that a report completes, together with the other parts, and
+   * returns the report's own share.
+   *
+   * @param report the report's entry, which has consumed nothing, or null if it has none yet
+   */
+  private long match(long amount, @Nullable ProviderRefund report) {
+    List<ProviderRefund> all = unidentified().toList();
+    List<ProviderRefund> others = possibleParts().filter(other -> other != report).toList();
+    List<ProviderRefund> unmatched =
+        others.stream().filter(other -> other.match().amount() == 0).toList();
+    for (ProviderRefund one : all) {
+      var parts = SubsetSum.find(unmatched, one.amount() - amount);
+      if (parts.isPresent()) {
+        return consumeTogether(amount, parts.get(), List.of(one));
+      }
+    }
+    long original =
+        Math.addExact(
+            ProviderPayment.sum(all.stream()),
+            others.stream().mapToLong(other -> other.match().amount()).sum());
+    return SubsetSum.find(others, original - amount)
+        .map(parts -> consumeTogether(amount, parts, all))
+        .orElseGet(
+            () -> report == null && amount > unrefunded() ? consume(amount, all.stream()) : 0);
+  }
+
+  /** Returns the unrequested refunds that were reported after the first unidentified one. */
+  private Stream<ProviderRefund> possibleParts() {
+    return payment
+        .refunds()
+        .dropWhile(refund -> !wasUnidentified(refund))
+        .filter(ProviderRefund::isReported)
+        .filter(refund -> refund.attempts().origin() == RefundRetryState.Origin.UNREQUESTED)
+        .filter(refund -> refund.match().amount() > 0 || !refund.match().isUntyped());
+  }
+
+  private static boolean wasUnidentified(ProviderRefund refund) {
+    return isUnidentified(refund)
+        || refund.match().amount() > 0
+        || (refund.is(State.REPLACED) && refund.reason() != RepaymentReason.RETURNED_ELSEWHERE);
+  }
+
+  private static boolean isUnidentified(ProviderRefund refund) {
+    return refund.is(State.SENT) && !refund.isReported();
+  }
+
+  /** Returns what the provider can still refund, if it has made the unidentified refunds. */
+  private long unrefunded() {
+    return payment.received()
+        - ProviderPayment.sum(
+            payment.refunds().filter(refund -> refund.is(State.SENT) && !refund.isManual()));
+  }
+
+  private long consumeTogether(long amount, List<ProviderRefund> parts, List<ProviderRefund> old) {
+    long rest = consume(ProviderPayment.sum(old.stream()), old.stream());
+    long own = Math.min(amount, rest);
+    rest -= own;
+    for (ProviderRefund part : parts) {
+      long used = Math.min(rest, part.amount() - part.match().amount());
+      part.match().setAmount(part.match().amount() + used);
+      rest -= used;
+    }
+    if (!parts.isEmpty()) {
+      // The parts have lowered a pending refund. Settlement raises it, instead of adding another.
+      payment
+          .refunds()
+          .filter(refund -> refund.isPending() && refund.attempts().isUntouched())
+          .reduce((older, newer) -> newer)
+          .ifPresent(ledger::withdraw);
+    }
+    return own;
   }
 
   /**
@@ -80,19 +165,17 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
         .ifPresent(
             report -> {
               report.attempts().resolve();
-              // If both reports have the same time, restore has already matched this one.
-              long matched = report.match().amount();
-              report.match().setAmount(matched + consume(report.amount() - matched));
+              if (unidentified().findAny().isPresent()) {
+                release(report);
+                rematch(Stream.of(report));
+              }
             });
   }
 
-  /**
-   * Marks up to {@code amount} of the unidentified refunds as replaced, and returns the replaced
-   * amount.
-   */
-  private long consume(long amount) {
+  /** Marks up to {@code amount} of these refunds as replaced, and returns the replaced amount. */
+  private long consume(long amount, Stream<ProviderRefund> old) {
     long rest = amount;
-    for (ProviderRefund refund : unidentified().toList()) {
+    for (ProviderRefund refund : old.toList()) {
       if (rest > 0) {
         refund.end(State.REPLACED, ledger.now());
         addLumpSum(refund, refund.amount() - rest);
@@ -104,24 +187,26 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
 
   /**
    * Undoes the match between a reported refund and the unidentified refunds. The freed amount is
-   * first matched against refunds that were reported later. Any remainder becomes a new
-   * unidentified refund.
+   * unidentified again, unless the other reports add up to it.
    */
   void restore(ProviderRefund report) {
-    long rest = report.match().amount();
+    if (report.match().amount() > 0) {
+      release(report);
+      rematch(possibleParts());
+    }
+  }
+
+  private void release(ProviderRefund report) {
+    addLumpSum(report, report.match().amount());
     report.match().setAmount(0);
-    for (ProviderRefund later : payment.refunds().toList()) {
-      if (later != report
-          && later.isReported()
-          && !later.match().isUntyped()
-          && !later.attempts().wasAttempted()
-          && !later.entryId().createdAt().isBefore(report.match().changedAt())) {
-        long used = Math.min(rest, later.amount() - later.match().amount());
-        later.match().setAmount(later.match().amount() + used);
-        rest -= used;
+  }
+
+  private void rematch(Stream<ProviderRefund> reports) {
+    for (ProviderRefund report : reports.toList()) {
+      if (report.match().amount() == 0) {
+        report.match().setAmount(match(report.amount(), report));
       }
     }
-    addLumpSum(report, rest);
   }
 
   private void addLumpSum(ProviderRefund source, long amount) {
@@ -135,7 +220,7 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
   }
 
   private Stream<ProviderRefund> unidentified() {
-    return payment.refunds().filter(refund -> refund.is(State.SENT) && !refund.isReported());
+    return payment.refunds().filter(UnidentifiedRefundMatcher::isUnidentified);
   }
 
   private Stream<ProviderRefund> withAmount(long amount) {

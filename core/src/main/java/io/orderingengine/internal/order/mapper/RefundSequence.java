@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Keeps the refunds of an order with tax rates in the sequence of their commits, because the tax of
- * each depends on those before it. A command is normally dated after its order's last change. That
- * fails only if two clocks show the same time, or differ by minutes, so only those cases cost a
+ * each depends on those before it. {@link ChangeSequence} dates a command after its order's last
+ * change, except at the time of the checkout or if clocks differ by days. Only those cases cost a
  * read.
  */
 public final class RefundSequence {

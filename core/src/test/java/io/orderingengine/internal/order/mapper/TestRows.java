@@ -261,6 +261,11 @@ final class TestRows {
     }
 
     @Override
+    public boolean hasIssued(long id) {
+      return true;
+    }
+
+    @Override
     public String key(long id) {
       return "key-" + id;
     }

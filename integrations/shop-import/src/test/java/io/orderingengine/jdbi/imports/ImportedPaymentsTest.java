@@ -19,9 +19,9 @@ class ImportedPaymentsTest {
   private static final OrderId PAID_BY_CARD = OrderId.of(2);
   private static final Money AMOUNT = Money.of(34_000);
 
-  private static OrderingEngine importedShop() throws Exception {
+  private static OrderingEngine importedShop(String... statements) throws Exception {
     OrderingStore store = InMemoryStore.create();
-    LampShopFixture.with().copyTo(store);
+    LampShopFixture.with(statements).copyTo(store);
     return OrderingEngine.builder().manualMaintenance().store(store).build();
   }
 
@@ -50,6 +50,22 @@ class ImportedPaymentsTest {
       assertThat(engine.payments().history(PAID_BY_CARD))
           .extracting(RecordedPaymentEvent::event)
           .contains(refund);
+      assertThat(engine.audit().drifts()).isEmpty();
+    }
+  }
+
+  @Test
+  void newDashboardRefundCountsBesideAnImportedOne() throws Exception {
+    try (OrderingEngine engine =
+        importedShop(
+            "INSERT INTO payment VALUES (4, 2, 'REFUNDED', -4000, '2025-04-05 11:00:00', 'pay_2')")) {
+      PaymentEvent refund = PaymentEvent.refunded("pay_2", "re_new", Money.of(1_000));
+      engine.payments().record(PAID_BY_CARD, refund).orElseThrow();
+      engine.orders().cancel(PAID_BY_CARD).orElseThrow();
+
+      assertThat(engine.payments().pendingRefunds(PAID_BY_CARD))
+          .extracting(PendingRefund::amount)
+          .containsExactly(Money.of(29_000));
       assertThat(engine.audit().drifts()).isEmpty();
     }
   }
