@@ -171,11 +171,17 @@ abstract class AbstractOrders {
         .orElse(List.of());
   }
 
-  public List<OrderHistoryEntry> history(OrderId orderId) {
+  /** Returns the part of a history that the caller may see. */
+  List<OrderHistoryEntry> visible(List<OrderHistoryEntry> history) {
+    return history;
+  }
+
+  public final List<OrderHistoryEntry> history(OrderId orderId) {
     return calls
         .finder()
         .load(orderId, OrderHistories.WHOLE)
         .map(OrderHistories::of)
+        .map(this::visible)
         .orElse(List.of());
   }
 
@@ -183,7 +189,10 @@ abstract class AbstractOrders {
     RowIds id = RowIds.of(Require.present("orderId", orderId).value());
     return gateway
         .reader()
-        .read(queries -> OrderHistories.accounts(calls.finder().visible(id, queries), queries))
+        .read(
+            queries ->
+                OrderHistories.accounts(
+                    calls.finder().visible(id, queries), this::visible, queries))
         .stream()
         .findAny();
   }

@@ -8,6 +8,7 @@ import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.UserOrders;
@@ -50,9 +51,13 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
         : new Page<>(List.of(), Optional.empty());
   }
 
+  /** Hides write-offs, so that a debtor does not learn that the shop has given up. */
   @Override
-  public List<OrderHistoryEntry> history(OrderId orderId) {
-    return super.history(orderId).stream().map(EngineUserOrders::withoutReason).toList();
+  List<OrderHistoryEntry> visible(List<OrderHistoryEntry> history) {
+    return history.stream()
+        .filter(entry -> entry.type() != OrderHistoryType.WRITTEN_OFF)
+        .map(EngineUserOrders::withoutReason)
+        .toList();
   }
 
   private static OrderHistoryEntry withoutReason(OrderHistoryEntry entry) {

@@ -61,16 +61,14 @@ public interface UserOrders {
   Optional<Order> findByKey(String key);
 
   /**
-   * Returns an order's {@linkplain Orders#history history} without the operators' reasons; empty
-   * unless the order is the user's. It includes {@code WRITTEN_OFF}, which tells a debtor that the
-   * shop has given up; you may want to hide that entry.
+   * Returns an order's {@linkplain Orders#history history} without the operators' reasons and
+   * without write-offs; empty unless the order is the user's.
    */
   List<OrderHistoryEntry> history(OrderId orderId);
 
   /**
    * Returns an order's {@linkplain Orders#account account}, if the order exists and is the user's.
-   * Its {@code writtenOff} and {@code outstanding} tell a debtor that the shop has given up; you
-   * may want to show only {@code amountDue}.
+   * It is calculated as if nothing was written off.
    */
   Optional<OrderAccount> account(OrderId orderId);
 
