@@ -97,7 +97,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule reportPackageHasOnlyAllowedDependencies =
-      mayDependOn("report", "value", "user", "catalog", "order", "payment", "event");
+      mayDependOn("report", "value", "user", "catalog", "order", "balance", "payment", "event");
 
   @ArchTest
   static final ArchRule spiPackageHasOnlyAllowedDependencies =

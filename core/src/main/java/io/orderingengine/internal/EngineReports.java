@@ -1,5 +1,6 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.internal.gateway.OrderFinder;
@@ -19,6 +20,7 @@ import io.orderingengine.internal.report.OrderTaxes;
 import io.orderingengine.internal.report.ReportDays;
 import io.orderingengine.internal.report.TotalsQuery;
 import io.orderingengine.internal.report.Waivers;
+import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
@@ -170,7 +172,15 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
         overdueOrders(COUNT_PAGE).items().size(),
         shortages(COUNT_PAGE).items().size(),
         deadLetters(COUNT_PAGE).items().size(),
-        refundedUnshippedOrders(COUNT_PAGE).items().size());
+        refundedUnshippedOrders(COUNT_PAGE).items().size(),
+        strandedBalances(COUNT_PAGE).items().size());
+  }
+
+  @Override
+  public Page<Balance> strandedBalances(PageRequest request) {
+    return reader()
+        .page(
+            request, StoreQueries::strandedBalances, QueryGateway::position, RowConverter::balance);
   }
 
   @Override

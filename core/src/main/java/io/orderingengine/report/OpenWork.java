@@ -10,6 +10,7 @@ package io.orderingengine.report;
  * @param shortages the product options with a shortage
  * @param deadLetters the events whose delivery was given up
  * @param refundedUnshippedOrders the refunded orders that still reserve units
+ * @param strandedBalances the balances of erased users that hold money
  */
 public record OpenWork(
     int stuckRefunds,
@@ -17,7 +18,8 @@ public record OpenWork(
     int overdueOrders,
     int shortages,
     int deadLetters,
-    int refundedUnshippedOrders) {
+    int refundedUnshippedOrders,
+    int strandedBalances) {
   /** The highest count. It means "this many or more". */
   public static final int MAX_COUNT = 100;
 }

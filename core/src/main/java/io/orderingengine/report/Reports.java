@@ -1,5 +1,6 @@
 package io.orderingengine.report;
 
+import io.orderingengine.balance.Balance;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -172,7 +173,7 @@ public interface Reports {
    */
   List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone);
 
-  /** Counts the items of the lists. The call uses indexes, and suits a health check. */
+  /** Counts the items of the lists. The call reads no order history, and suits a health check. */
   OpenWork openWork();
 
   /**
@@ -216,6 +217,16 @@ public interface Reports {
    * with open payments are listed once they are overdue by the length of the grace period.
    */
   Page<Order> overdueOrders(PageRequest request);
+
+  /**
+   * Returns a page of the balances that hold money although their users were {@linkplain
+   * io.orderingengine.user.Users#erase erased}, for example after a failed payout, a late top-up or
+   * a refund. A balance leaves the list when it is {@linkplain
+   * io.orderingengine.balance.Balances#payOut paid out} or {@linkplain
+   * io.orderingengine.balance.Balances#withdraw withdrawn}. The time grows with the number of
+   * users.
+   */
+  Page<Balance> strandedBalances(PageRequest request);
 
   /** Returns a page of the product options that have a shortage. */
   Page<Shortage> shortages(PageRequest request);

@@ -19,5 +19,5 @@ public record BalanceHistoryRow(
     BalanceEntryType transactionType,
     Instant createdAt,
     @Nullable Long orderId,
-    @Nullable String reason)
+    @Column(isCorrectable = true) @Nullable String reason)
     implements Row {}

@@ -9,5 +9,10 @@ import java.time.Instant;
  * @param version the order's version after the change
  */
 public record OrderReasonRow(
-    long id, long orderId, long version, OrderReason.Change kind, String reason, Instant createdAt)
+    long id,
+    long orderId,
+    long version,
+    OrderReason.Change kind,
+    @Column(isCorrectable = true) String reason,
+    Instant createdAt)
     implements OrderFactRow {}

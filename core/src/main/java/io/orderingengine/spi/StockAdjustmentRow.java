@@ -23,6 +23,6 @@ public record StockAdjustmentRow(
     long units,
     Instant createdAt,
     @Nullable Long orderId,
-    @Nullable String reason,
+    @Column(isCorrectable = true) @Nullable String reason,
     @Nullable Long shelfUnits)
     implements Row {}

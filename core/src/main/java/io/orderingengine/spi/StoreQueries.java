@@ -702,6 +702,21 @@ public interface StoreQueries {
   }
 
   /**
+   * Returns a page of the positive balances of users who have an empty name, no email address and
+   * no external id. The default implementation scans all users.
+   */
+  default List<BalanceRow> strandedBalances(Keyset keyset) {
+    List<UserRow> erased =
+        new TableScans(this)
+            .all(Table.USERS)
+            .filter(user -> user.equals(user.erased(user.modifiedAt())))
+            .toList();
+    return keyset.page(
+        find(Table.BALANCES, RowIds.of(erased, UserRow::id)).stream()
+            .filter(row -> row.balance() > 0));
+  }
+
+  /**
    * Returns a page of the options whose {@code shortage} is set. The default implementation scans
    * the whole table.
    */

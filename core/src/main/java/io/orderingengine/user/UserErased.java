@@ -3,7 +3,8 @@ package io.orderingengine.user;
 import io.orderingengine.value.Rejection;
 
 /**
- * The user was {@linkplain Users#erase erased}, so no personal data may be stored for the user.
+ * The user was {@linkplain Users#erase erased}, so she can get no metadata, store credit or
+ * transfer.
  *
  * @param userId the user
  */
@@ -20,7 +21,8 @@ public record UserErased(UserId userId) implements Rejection {
 
   @Override
   public String message() {
-    return "User %s was erased; omit the metadata, or first give the user a name with users().change."
+    return ("User %s was erased. Omit the metadata, refund without store credit, or first give the"
+            + " user a name with users().change.")
         .formatted(userId);
   }
 }

@@ -46,20 +46,23 @@ public interface Users {
   Outcome<User> change(UserId id, String name, @Nullable String email);
 
   /**
-   * Erases a user's name, email address and external id, and the {@linkplain
-   * io.orderingengine.order.Checkout#metadata(String, String) metadata} of all of the user's
-   * orders. The external id can then be registered again. The user's balance, balance history and
-   * orders are kept for accounting. Pay out the balance before erasing the user, and afterwards
-   * give no store credit and make no transfer to the user: both are accepted, and strand the money
-   * until you withdraw it. Texts passed to {@code withReason} and the references of shipments are
-   * kept too; docs/operations/personal-data.md shows how to clear them.
+   * Erases a user's personal data: the name, the email address, the external id, the {@linkplain
+   * io.orderingengine.order.Checkout#metadata(String, String) metadata} and the shipment references
+   * of her orders, and the texts that were passed to {@code withReason} for her orders and her
+   * balance. The external id can then be registered again. Her orders and balance history are kept
+   * for accounting. Orders that the same person placed as another user, such as a guest, are not
+   * affected.
    *
-   * <p>Orders that the same person placed as another user, such as a guest, are not affected.
+   * <p>The call takes several commits, so repeat it if it throws. For a user who is already erased,
+   * it only clears the texts, and is not rejected.
    *
-   * <p>An erased user's orders accept no metadata until {@link #change} gives the user a name. The
-   * metadata of many orders takes several commits, so repeat the call if it throws.
+   * <p>An erased user gets no metadata, store credit or transfer until {@link #change} gives her a
+   * name. Other money that reaches her balance is {@linkplain
+   * io.orderingengine.report.Reports#strandedBalances open work}.
    *
-   * <p>Rejections: {@link UserNotFound}.
+   * <p>Rejections: {@link UserNotFound}; {@link io.orderingengine.order.NotErasable} if she has a
+   * balance, or an order has units to ship or an amount due that is not written off. Unpaid top-ups
+   * and pending refunds do not count.
    */
   Outcome<User> erase(UserId id);
 

@@ -83,9 +83,10 @@ public abstract class BalanceReportContract extends AbstractInvoiceContract {
     engine.orders().asStoreCredit().refund(order, Money.of(150)).orElseThrow();
     engine.balances().withdraw(ada, Money.of(20)).orElseThrow();
     clock.advance(Duration.ofDays(2));
-    UserId bob = user(7);
-    engine.balances().transfer(ada, bob, Money.of(60), "gift").orElseThrow();
+    engine.balances().transfer(ada, user(0), Money.of(60), "gift").orElseThrow();
+    UserId bob = user(0);
     engine.users().erase(bob).orElseThrow();
+    engine.balances().topUp(bob, Money.of(7)).orElseThrow();
 
     try (OrderingEngine scanning = scanning()) {
       for (OrderingEngine each : List.of(engine, scanning)) {
@@ -99,7 +100,7 @@ public abstract class BalanceReportContract extends AbstractInvoiceContract {
         assertThat(report(each, 0, 0)).isEqualTo(closed);
         BalanceTotals year = report(each, 1, PeriodTotals.MAX_DAYS).total();
         assertThat(year).isEqualTo(figures(5_100, 67, -250, 300, 0, 80));
-        assertThat(year.closing().amount()).isEqualTo(balance(ada) + balance(bob));
+        assertThat(year.closing().amount()).isEqualTo(balance(ada) + 60 + balance(bob));
       }
     }
   }

@@ -56,6 +56,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Erasure extends ErasureContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class HiddenWriteOffs extends HiddenWriteOffsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Balances extends BalancesContract {
     @Override
     protected StoreFixture newFixture() {

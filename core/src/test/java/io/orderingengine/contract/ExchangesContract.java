@@ -95,7 +95,7 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
     assertThat(totals()).isEqualTo(totals);
     assertThat(events()).endsWith(EventType.ORDER_EXCHANGED);
     assertThat(history()).endsWith(OrderHistoryType.EXCHANGED);
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0, 0));
 
     ship();
     received("c", 800);
@@ -246,14 +246,14 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
     exchange(medium, large);
 
     reversed("dp", 100);
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 1, 0, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 1, 0, 0, 0, 0, 0));
     reinstated("dp", 100);
     assertThat(inState(OrderState.AWAITING_SHIPMENT)).containsExactly(order);
     refund(800);
     assertThat(inState(OrderState.AWAITING_SHIPMENT)).isEmpty();
     assertThat(ids(engine.reports().refundedUnshippedOrders(PAGE))).containsExactly(order);
     giveBack(large);
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test

@@ -55,7 +55,7 @@ public abstract class GuardsContract extends StoreContract {
     OrderId order =
         engine.orders().place(cart.tax(TaxRates.percentIncluded(19))).orElseThrow().id();
     engine.payments().open(order, "open").orElseThrow();
-    engine.orders().acceptUnpaid(order).orElseThrow();
+    engine.orders().withReason("known").acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     insertPendingRefund(order);
     delayEvents();

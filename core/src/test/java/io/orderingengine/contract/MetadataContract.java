@@ -15,11 +15,11 @@ import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.TooManyMetadataKeys;
 import io.orderingengine.order.UserOrders;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserErased;
-import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -44,6 +44,14 @@ public abstract class MetadataContract extends AbstractInvoiceContract {
 
   private OrderId checkout(Checkout cart) {
     return engine.orders().checkout(cart).orElseThrow().id();
+  }
+
+  /** Ends Ada's orders, and empties her balance, so that she can be erased. */
+  private void closeAccount() {
+    engine.orders().forUser(ada).page(OrderQuery.all(), PAGE).items().stream()
+        .filter(Order::canCancel)
+        .forEach(open -> engine.orders().cancel(open.id()).orElseThrow());
+    engine.balances().withdraw(ada, Money.of(balance(ada))).orElseThrow();
   }
 
   private List<String> storedTexts() {
@@ -265,6 +273,7 @@ public abstract class MetadataContract extends AbstractInvoiceContract {
   void erasureClearsOnlyTheUsersMetadata() {
     order = checkout(addressed());
     OrderId foreign = checkout(cart(user(500), mug, 1).metadata("address", "elsewhere"));
+    closeAccount();
 
     engine.users().erase(ada).orElseThrow();
 
@@ -275,7 +284,9 @@ public abstract class MetadataContract extends AbstractInvoiceContract {
 
   @Test
   void erasedUserGetsNoMetadataUntilRenamed() {
+    closeAccount();
     engine.users().erase(ada).orElseThrow();
+    engine.balances().topUp(ada, Money.of(1_000)).orElseThrow();
     assertRejected(() -> engine.orders().checkout(addressed()), new UserErased(ada));
     assertRejected(() -> engine.orders().place(addressed()), new UserErased(ada));
     assertRejected(
@@ -289,11 +300,15 @@ public abstract class MetadataContract extends AbstractInvoiceContract {
   @Test
   @Tag("storage")
   void erasureBetweenDecisionAndCommitRejectsTheMetadata() {
+    closeAccount();
     var overtaken = new InterleavingStore(fixture.open());
     try (OrderingEngine slow = engine(overtaken, clock)) {
       List<Supplier<Outcome<Order>>> calls =
           List.of(
-              () -> slow.orders().checkout(addressed()),
+              () ->
+                  slow.orders()
+                      .checkout(
+                          Checkout.by(ada).itemAtPrice(mug, 1, Money.ZERO).metadata("a", "b")),
               () -> slow.orders().place(addressed()),
               () -> slow.orders().changeMetadata(order, Map.of("a", "b")));
       for (Supplier<Outcome<Order>> call : calls) {
@@ -307,26 +322,13 @@ public abstract class MetadataContract extends AbstractInvoiceContract {
 
   @Test
   @Tag("storage")
-  void orderJustBeforeTheErasuresCommitIsCleared() {
-    var overtaken = new InterleavingStore(fixture.open());
-    try (OrderingEngine slow = engine(overtaken, clock)) {
-      overtaken.beforeNextCommit(() -> checkout(addressed()));
+  void metadataJustBeforeTheErasuresCommitIsCleared() {
+    closeAccount();
+    try (OrderingEngine slow =
+        overtakenBy(() -> engine.orders().changeMetadata(order, Map.of("a", "b")).orElseThrow())) {
       slow.users().erase(ada).orElseThrow();
     }
-    assertThat(balance(ada)).isEqualTo(4_500);
-    assertThat(storedTexts()).isEmpty();
-  }
-
-  @Test
-  @Tag("storage")
-  void erasureRacesWithOrders() {
-    for (int round = 0; round < 5; round++) {
-      UserId user = user(50_000);
-      Checkout cart = cart(user, mug, 1).metadata("address", ADDRESS);
-      ConcurrentCallers.run(
-          9, i -> i == 4 ? engine.users().erase(user) : engine.orders().checkout(cart));
-    }
-    reopen();
+    assertThat(history()).contains(OrderHistoryType.METADATA_CHANGED);
     assertThat(storedTexts()).isEmpty();
   }
 }

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that a shop can record what has happened to a parcel or an invoice, and loses no money. */
 public abstract class RecordedFactsContract extends AbstractInvoiceContract {
 
-  private static final OpenWork NO_WORK = new OpenWork(0, 0, 0, 0, 0, 0);
+  private static final OpenWork NO_WORK = new OpenWork(0, 0, 0, 0, 0, 0, 0);
 
   @Test
   void paymentThatPaysTheOrderIsClosedAlthoughItsChargebackArrivedFirst() {

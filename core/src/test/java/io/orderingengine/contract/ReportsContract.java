@@ -41,7 +41,7 @@ public abstract class ReportsContract extends StoreContract {
   private static final ZoneId SEOUL = ZoneId.of("Asia/Seoul");
   private static final LocalDate FIRST = LocalDate.of(2026, 3, 1);
   private static final PageRequest ALL = PageRequest.oldestFirst(10);
-  private static final OpenWork NOTHING = new OpenWork(0, 0, 0, 0, 0, 0);
+  private static final OpenWork NOTHING = new OpenWork(0, 0, 0, 0, 0, 0, 0);
 
   private UserId ada;
   private ProductOptionId mug;
@@ -214,7 +214,7 @@ public abstract class ReportsContract extends StoreContract {
     assertThat(engine.reports().openWork()).isEqualTo(NOTHING);
     clock.advance(Duration.ofMinutes(1));
 
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(1, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(1, 0, 0, 0, 0, 0, 0));
     assertThat(engine.reports().stuckRefunds(ALL).items())
         .isEqualTo(engine.payments().pendingRefunds(order));
   }
@@ -258,7 +258,7 @@ public abstract class ReportsContract extends StoreContract {
         .containsExactly(
             tuple(orders.get(0), OrderState.PAYMENT_REVERSED, Money.of(100)),
             tuple(orders.get(1), OrderState.CANCELLED, Money.of(100)));
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 2, 0, 0, 0, 1));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 2, 0, 0, 0, 1, 0));
   }
 
   @Test
@@ -283,7 +283,7 @@ public abstract class ReportsContract extends StoreContract {
         .extracting(Order::id)
         .containsExactly(forgotten);
     clock.advance(Duration.ofDays(60));
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 2, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 2, 0, 0, 0, 0));
     expire(engine); // begins the grace period
     clock.advance(Duration.ofDays(60));
     expire(engine);
@@ -298,7 +298,7 @@ public abstract class ReportsContract extends StoreContract {
     assertThat(engine.reports().shortages(ALL).items())
         .extracting(Shortage::optionId, Shortage::units, Shortage::countedAt)
         .containsExactly(tuple(mug, 2L, START));
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 1, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 1, 0, 0, 0));
     engine.catalog().adjustStock(mug, 2).orElseThrow();
     assertThat(engine.reports().openWork()).isEqualTo(NOTHING);
   }
@@ -317,6 +317,6 @@ public abstract class ReportsContract extends StoreContract {
 
     List<DelayedEvents> dead = engine.events().delayed(ALL).items();
     assertThat(engine.reports().deadLetters(ALL).items()).isNotEmpty().isEqualTo(dead);
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, dead.size(), 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, dead.size(), 0, 0));
   }
 }

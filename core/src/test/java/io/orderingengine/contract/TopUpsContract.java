@@ -335,6 +335,7 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
     payOut(300, "out").orElseThrow();
     engine.payments().record(second, PaymentEvent.received("d", Money.of(2_000))).orElseThrow();
     sendRefunds();
+    engine.orders().ship(buy(5_700)).orElseThrow();
     engine.users().erase(ada).orElseThrow();
     record(PaymentEvent.refundFailed("c", provider.refunds(order).get(0).id(), Money.of(300)));
 

@@ -113,17 +113,19 @@ public abstract class UsersContract extends StoreContract {
 
   @Test
   @Tag("storage")
-  void erasingUserKeepsOrdersAndBalance() {
+  void erasingUserKeepsOrdersAndBalanceHistory() {
     NewUser ada = NewUser.named("Ada").email("ada@example.com").externalId("u-1");
-    User first = engine.users().register(ada.openingBalance(Money.of(7))).orElseThrow();
+    User first = engine.users().register(ada.openingBalance(Money.of(5))).orElseThrow();
     OrderId order = engine.orders().checkout(cart(first.id(), option(5, 1), 1)).orElseThrow().id();
+    engine.orders().ship(order).orElseThrow();
     User erased = engine.users().erase(first.id()).orElseThrow();
     assertThat(erased).isEqualTo(new User(first.id(), "", null, null, START, START));
     reopen();
     assertThat(engine.users().find(first.id())).contains(erased);
     assertThat(engine.users().findByExternalId("u-1")).isEmpty();
     assertThat(engine.orders().find(order)).isPresent();
-    assertThat(balance(first.id())).isEqualTo(2);
+    assertThat(engine.balances().history(first.id(), PageRequest.oldestFirst(9)).items())
+        .hasSize(2);
     User second = engine.users().register(ada).orElseThrow();
     assertThat(second.id()).isNotEqualTo(first.id());
     assertThat(engine.users().findByExternalId("u-1")).contains(second);

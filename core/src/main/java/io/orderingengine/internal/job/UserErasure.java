@@ -4,52 +4,72 @@ import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.internal.command.user.ChangeUser;
-import io.orderingengine.internal.command.user.ClearMetadata;
+import io.orderingengine.internal.command.user.ErasureStep;
 import io.orderingengine.internal.gateway.CommandGateway;
-import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.spi.Keyset;
-import io.orderingengine.spi.OrderMetadataRow;
-import io.orderingengine.spi.OrderRows;
-import io.orderingengine.spi.RowIds;
+import io.orderingengine.internal.gateway.MonitoredCall;
+import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.order.NotErasable;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UserRow;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
-import io.orderingengine.value.Position;
-import java.util.List;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Erases a user, and the metadata of all of the user's orders. Thread-safe.
+ * Erases a user who has no open business, and her personal texts. Thread-safe.
  *
- * <p>A commit that stores metadata checks that the user's row is unchanged. Once that row is
- * erased, no metadata can be added, so a sweep afterwards finds all of it. That takes several
- * commits, so another sweep comes first: a crash in the middle then leaves a user who is not yet
- * erased.
+ * <p>No guard can check that a user has no new order. But a commit that stores metadata checks that
+ * the user's row is unchanged, and is rejected for a user without a name. So the erasure first
+ * removes the name, and then looks for open business, which now includes every order with an
+ * address. If there is any, it restores the name, and nothing else has changed. Otherwise it clears
+ * the texts. The email address and the external id go last, so that the application can still find
+ * the user after a crash.
  */
 public record UserErasure(CommandGateway gateway) {
-  private static final int ORDERS_PER_READ = 200;
-  private static final int ROWS_PER_COMMIT = 500;
-
   public Outcome<User> erase(UserId id) {
-    ChangeUser command = ChangeUser.erase(id);
-    return gateway.run(command.kind(), call -> withSweeps(id, () -> call.run(command)));
+    return gateway.run(ErasureStep.KIND, call -> erase(id, call));
   }
 
-  private Outcome<User> withSweeps(UserId id, Supplier<Outcome<User>> erase) {
+  private Outcome<User> erase(UserId id, MonitoredCall call) {
+    // Spares the ordinary rejection its two commits. A transaction's snapshot could be outdated.
+    NotErasable early = gateway.reader().isJoined() || !hasName(id) ? null : check(id);
+    if (early != null) {
+      return Outcome.rejected(early);
+    }
+    return call.run(ErasureStep.begin(id))
+        .fold(begun -> complete(id, begun, call), Outcome::rejected);
+  }
 
-    if (!gateway.reader().isJoined()) {
-      sweep(id);
-    }
-    Outcome<User> outcome = erase.get();
-    if (outcome.isAccepted()) {
-      try {
-        sweep(id);
-      } catch (StoreException failure) {
-        throw incomplete(id, failure);
+  private boolean hasName(UserId id) {
+    return rows()
+        .find(Table.USERS, id.value())
+        .filter(row -> !ChangeUser.isErased(row))
+        .isPresent();
+  }
+
+  private Outcome<User> complete(UserId id, ErasureStep.Result begun, MonitoredCall call) {
+    UserRow last;
+    try {
+      NotErasable open = ErasureStep.isUnderWay(begun.after()) ? check(id) : null;
+      if (open != null) {
+        var unused = call.run(ErasureStep.undo(id, begun)).orElseThrow();
+        return Outcome.rejected(open);
       }
+      new PersonalTexts(id, gateway, rows()).clear();
+      last = call.run(ErasureStep.finish(id)).orElseThrow().after();
+    } catch (StoreException failure) {
+      throw incomplete(id, failure);
     }
-    return outcome;
+    return ChangeUser.isErased(last) ? Outcome.accepted(RowConverter.user(last)) : erase(id, call);
+  }
+
+  private @Nullable NotErasable check(UserId id) {
+    return new ErasureCheck(id, rows()).run();
+  }
+
+  private LatestRows rows() {
+    return new LatestRows(gateway.reader());
   }
 
   private RuntimeException incomplete(UserId id, StoreException failure) {
@@ -59,42 +79,6 @@ public record UserErasure(CommandGateway gateway) {
     return gateway.reader().isJoined()
         ? gateway.abort(failure)
         : new OutcomeUnknownException(
-            "user " + id + " was erased, but some metadata may be left: call erase again", failure);
-  }
-
-  private void sweep(UserId id) {
-    Position after = null;
-    while (true) {
-      var keyset = new Keyset(false, after, ORDERS_PER_READ);
-      List<OrderRows> orders =
-          gateway
-              .reader()
-              .readLatest(
-                  queries -> queries.orders(id.value(), keyset), gateway.reader().deadline());
-      clear(RowIds.of(orders, order -> order.order().id()));
-      if (orders.size() < ORDERS_PER_READ) {
-        return;
-      }
-      after = QueryGateway.position(orders.get(orders.size() - 1).order());
-    }
-  }
-
-  private void clear(RowIds orderIds) {
-    if (orderIds.isEmpty()) {
-      return;
-    }
-    List<OrderMetadataRow> rows =
-        gateway
-            .reader()
-            .readLatest(
-                queries -> queries.ofOrders(Table.ORDER_METADATA, orderIds),
-                gateway.reader().deadline())
-            .stream()
-            .filter(row -> row.metadataKey() != null)
-            .toList();
-    for (int i = 0; i < rows.size(); i += ROWS_PER_COMMIT) {
-      List<OrderMetadataRow> part = rows.subList(i, Math.min(i + ROWS_PER_COMMIT, rows.size()));
-      var unused = gateway.run(new ClearMetadata(part)).orElseThrow();
-    }
+            "user " + id + " may be erased only in part: call erase again", failure);
   }
 }

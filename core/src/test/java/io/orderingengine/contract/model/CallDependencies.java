@@ -69,6 +69,7 @@ final class CallDependencies {
         || call instanceof Rename
         || call instanceof Limit
         || call instanceof Erase
+        || call instanceof Call.Transfer
         || call instanceof Call.ChangeExternalId
         || call instanceof Stop
         || call instanceof Call.StopIssuing

@@ -27,6 +27,8 @@ final class CheckoutSequenceGenerator {
   /** The calls with an idempotency key, which later steps repeat. */
   private final List<Call> keyed = new ArrayList<>();
 
+  private long bobsBalance;
+
   /**
    * Creates a generator.
    *
@@ -83,7 +85,8 @@ final class CheckoutSequenceGenerator {
   /** Sets up the shop. Each user gets an order, and the issued coupon with the user's number. */
   private void openShop() {
     calls.add(new Call.Register("Ada", null, 500, null));
-    calls.add(new Call.Register("Bob", null, oneOf(2, 9), null));
+    bobsBalance = oneOf(2, 9);
+    calls.add(new Call.Register("Bob", null, bobsBalance, null));
     Long limit = oneIn(4) ? 4L : null;
     var options =
         List.of(new Call.NewOption(7, 30, null, null), new Call.NewOption(10, 6, null, limit));
@@ -122,12 +125,22 @@ final class CheckoutSequenceGenerator {
       case 20, 21 -> withKey(new Call.PayWithCoupon(caller(order), order, issued(), false, key()));
       case 22, 23 -> keyed.isEmpty() ? other.get() : repeat(oneOf(keyed));
       case 24 -> new Call.ChangeCoupon(null, order, random.nextBoolean() ? null : issued());
-      case 25 -> oneIn(3) ? new Call.ChangeUser(user(), "Zoe", null) : new Call.Erase(user());
+      case 25 -> oneIn(3) ? new Call.ChangeUser(user(), "Zoe", null) : erase();
       case 26, 27 -> other.get();
       case 28, 29, 30, 31, 32, 33 -> withKey(replacing(order));
       case 34, 35 -> new Call.Quote(replacing(order));
       default -> interruption(order);
     };
+  }
+
+  /** Erases a user, often after ending what the second user began with. */
+  private Call erase() {
+    if (oneIn(3)) {
+      return new Call.Erase(user());
+    }
+    calls.add(new Call.Cancel(null, 2, null));
+    calls.add(new Call.Withdraw(2, bobsBalance, null));
+    return new Call.Erase(2);
   }
 
   /** Returns a call that changes what a later quote, claim or payment finds. */

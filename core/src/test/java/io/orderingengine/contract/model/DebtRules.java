@@ -70,6 +70,11 @@ record DebtRules(ReferenceModel model, OrderRules orders, PaymentRules payments)
     }
   }
 
+  /** Returns whether an order keeps its user from being erased. */
+  boolean isOpen(Order order) {
+    return unitsToShip(order) > 0 || (payments.due(order) > 0 && !isWrittenOff(order));
+  }
+
   private static long unitsToShip(Order order) {
     return order.is("CANCELLED")
         ? 0

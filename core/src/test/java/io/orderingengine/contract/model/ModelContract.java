@@ -163,6 +163,7 @@ public abstract class ModelContract {
           "no NOT_CANCELLABLE",
           "no NOT_COLLECTABLE",
           "no NOT_CORRECTABLE",
+          "no NOT_ERASABLE",
           "no NOT_EXCHANGEABLE",
           "no NOT_FOR_SALE",
           "no NOT_ON_HAND",

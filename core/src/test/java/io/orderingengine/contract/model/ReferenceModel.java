@@ -100,7 +100,7 @@ class ReferenceModel {
     } else if (call instanceof Call.ChangeUser c) {
       return userRules.change(c);
     } else if (call instanceof Call.Erase c) {
-      return userRules.erase(c);
+      return userRules.erase(c, new DebtRules(this, orderRules, paymentRules));
     } else if (call instanceof Call.CreateCoupon c) {
       return couponRules.createCoupon(c);
     } else if (call instanceof Call.Extend c) {

@@ -15,6 +15,7 @@ import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Rejection;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Formats the engine's rejections in the model's text format: the code, followed by the fields. Ids
@@ -61,7 +62,9 @@ final class RejectionFormatter {
   }
 
   private Object withEntityNumber(Object fact) {
-    if (fact instanceof UserId id) {
+    if (fact instanceof List<?> all) {
+      return all.stream().map(this::withEntityNumber).toList();
+    } else if (fact instanceof UserId id) {
       return numbers.number(Kind.USER, id.value());
     } else if (fact instanceof ProductId id) {
       return numbers.number(Kind.PRODUCT, id.value());

@@ -6,7 +6,9 @@ import io.orderingengine.contract.model.Call.Register;
 import io.orderingengine.contract.model.Call.TopUp;
 import io.orderingengine.contract.model.Call.Withdraw;
 import io.orderingengine.contract.model.ModelState.User;
+import io.orderingengine.order.NotErasable;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -49,7 +51,20 @@ final class UserRules {
     return change(c.user(), "USER_CHANGED", user -> named(user, c.name(), c.email()));
   }
 
-  String erase(Erase c) {
+  String erase(Erase c, DebtRules debts) {
+    User user = model.rows.users.get(c.user());
+    if (user != null && !user.isErased()) {
+      List<Long> open =
+          model.rows.orders.values().stream()
+              .filter(order -> order.user == user && debts.isOpen(order))
+              .sorted(Comparator.comparing(order -> order.created))
+              .limit(NotErasable.MAX_ORDERS)
+              .map(order -> order.id)
+              .toList();
+      if (user.balance > 0 || !open.isEmpty()) {
+        return ResultFormat.rejection("NOT_ERASABLE", user.id, open, user.balance);
+      }
+    }
     return change(c.user(), "USER_ERASED", this::erase);
   }
 
@@ -128,6 +143,12 @@ final class UserRules {
   private String transferOnce(Call.Transfer c) {
     User sender = model.rows.users.get(c.from());
     if (sender != null && sender.balance >= c.amount()) {
+      User recipient = model.rows.users.get(c.to());
+      if (recipient != null
+          && recipient.isErased()
+          && recipient.balance <= Long.MAX_VALUE - c.amount()) {
+        return ResultFormat.rejection("USER_ERASED", recipient.id);
+      }
       String credit = topUpOnce(new TopUp(c.to(), c.amount(), null));
       if (!ResultFormat.isAccepted(credit)) {
         return credit;

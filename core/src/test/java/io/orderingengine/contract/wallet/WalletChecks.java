@@ -67,7 +67,7 @@ record WalletChecks(Wallet wallet, OrderingEngine engine, WalletModel model) {
     model.topUps.forEach(each -> wallet.writeOff());
     wallet.nextDay();
     compare();
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0, 0));
     assertThat(wallet.pending()).isEmpty();
     closeBooks();
     assertThat(engine.audit().drifts()).isEmpty();

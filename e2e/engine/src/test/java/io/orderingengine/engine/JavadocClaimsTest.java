@@ -16,6 +16,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -82,7 +83,8 @@ final class JavadocClaimsTest {
     assertIdempotent(() -> engine.coupons().changeEnd(coupon, end));
     assertIdempotent(() -> engine.coupons().stop(coupon));
     assertIdempotent(() -> engine.users().change(ada.id(), "Eve", null));
-    assertIdempotent(() -> engine.users().erase(ada.id()));
+    UserId bob = shop.user("Bob", 0).id();
+    assertIdempotent(() -> engine.users().erase(bob));
   }
 
   @Test

@@ -40,7 +40,7 @@ final class WayOut {
     COLLECT_IN_PARTS
   }
 
-  private static final OpenWork NO_WORK = new OpenWork(0, 0, 0, 0, 0, 0);
+  private static final OpenWork NO_WORK = new OpenWork(0, 0, 0, 0, 0, 0, 0);
 
   private final SmallShop shop;
   private final Ending ending;

@@ -81,7 +81,7 @@ final class AmountsDuePageTest {
     assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
     assertThat(totals.net().total()).isEqualTo(Money.of(net));
     assertThat(shop.balance(ada)).isZero();
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0, 0));
     assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(1)).items()).isEmpty();
     assertThat(engine.audit().drifts()).isEmpty();
   }

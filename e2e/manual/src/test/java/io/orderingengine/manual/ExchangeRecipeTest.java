@@ -98,7 +98,7 @@ final class ExchangeRecipeTest {
     assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
     assertThat(totals.net().total()).isEqualTo(Money.of(net));
     assertThat(shop.balance(ada)).isEqualTo(balance);
-    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0));
+    assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0, 0));
     assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(1)).items()).isEmpty();
   }
 

@@ -133,6 +133,7 @@ final class GuestRecipeTest {
     engine.users().erase(account).orElseThrow();
     assertThat(orders.metadata(asGuest)).containsKey("address");
 
+    orders.cancel(asGuest).orElseThrow();
     usersWith(ADA).forEach(user -> engine.users().erase(user).orElseThrow());
     engine.coupons().changeExternalId(welcomeCouponOf(ADA), null).orElseThrow();
 

@@ -365,8 +365,8 @@ final class OrdersPageTest {
     engine.orders().refund(order.id(), order.feeAmount(), "late-5").orElseThrow(); // delivery
 
     engine.users().change(ada.id(), "Ada King", "ada@example.com").orElseThrow();
+    engine.balances().withdraw(ada.id(), Money.of(999_500)).orElseThrow();
     engine.users().erase(ada.id()).orElseThrow(); // the orders and the ledger stay
-    assertThat(shop.balance(ada)).isEqualTo(999_500);
     assertThat(bought).isEqualTo("Acme Mug, standard");
     assertThat(engine.orders().find(order.id()).orElseThrow().items())
         .extracting(OrderItem::name)

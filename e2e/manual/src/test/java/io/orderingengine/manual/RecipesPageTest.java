@@ -7,17 +7,12 @@ import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderQuery;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
@@ -82,69 +77,5 @@ final class RecipesPageTest {
     engine.catalog().adjustStock(mug.id(), 2).orElseThrow();
     renew(7, box, february);
     assertThat(shop.stock(mug)).isEqualTo(1);
-  }
-
-  // tag::open[]
-  /** Returns a customer's open orders and remaining balance. */
-  List<String> openFor(UserId customerId) {
-    List<String> open = new ArrayList<>();
-    var newest = PageRequest.newestFirst(100);
-    var own = OrderQuery.all().ofUser(customerId);
-    for (Order order : Page.stream(newest, page -> engine.orders().page(own, page)).toList()) {
-      if (engine.orders().account(order.id()).orElseThrow().outstanding().isPositive()
-          || order.items().stream().anyMatch(item -> item.toShip() > 0)
-          || !engine.payments().openPayments(order.id()).isEmpty()
-          || !engine.payments().pendingRefunds(order.id()).isEmpty()) {
-        open.add("order " + order.id());
-      }
-    }
-    Money balance = engine.balances().find(customerId).orElseThrow().amount();
-    if (balance.isPositive()) {
-      open.add("balance " + balance);
-    }
-    return open;
-  }
-
-  // end::open[]
-
-  @Test
-  void openOrdersAndBalanceAreListedAfterCustomerIsErased() {
-    Checkout cart = Checkout.by(ada.id()).item(mug.id(), 1);
-    Order unpaid = engine.orders().place(cart).orElseThrow();
-    Order shipped = engine.orders().checkout(cart).orElseThrow();
-    engine.orders().ship(shipped.id()).orElseThrow();
-    engine.balances().withdraw(ada.id(), Money.of(6_000)).orElseThrow();
-    assertThat(openFor(ada.id())).containsExactly("order " + unpaid.id());
-
-    engine.users().erase(ada.id()).orElseThrow();
-    engine.orders().cancel(unpaid.id()).orElseThrow();
-    assertThat(openFor(ada.id())).isEmpty();
-    PaymentEvent late = PaymentEvent.received("card-17", unpaid.toPay());
-    engine.payments().record(unpaid.id(), late).orElseThrow();
-    engine.balances().topUp(ada.id(), Money.of(500)).orElseThrow();
-    assertThat(openFor(ada.id())).containsExactly("order " + unpaid.id(), "balance 500");
-  }
-
-  @Test
-  void openOrdersIncludeReservedUnitsAndOpenPaymentsButNoWriteOffs() {
-    UserId bob = shop.user("Bob", 0).id();
-    Checkout cart = Checkout.by(bob).item(mug.id(), 1);
-    Order invoice = engine.orders().place(cart).orElseThrow();
-    engine.orders().acceptUnpaid(invoice.id()).orElseThrow();
-    engine.orders().ship(invoice.id()).orElseThrow();
-    engine.payments().writeOff(invoice.id()).orElseThrow();
-    engine
-        .payments()
-        .record(invoice.id(), PaymentEvent.received("late", Money.of(400)))
-        .orElseThrow();
-    Order refunded = engine.orders().place(cart).orElseThrow();
-    Money all = refunded.toPay();
-    engine.payments().record(refunded.id(), PaymentEvent.received("pi", all)).orElseThrow();
-    engine.payments().record(refunded.id(), PaymentEvent.refunded("pi", "re", all)).orElseThrow();
-    Order processing = engine.orders().place(cart).orElseThrow();
-    engine.payments().open(processing.id(), "debit").orElseThrow();
-    engine.orders().cancel(processing.id()).orElseThrow();
-    assertThat(openFor(bob))
-        .containsExactlyInAnyOrder("order " + refunded.id(), "order " + processing.id());
   }
 }

@@ -1,11 +1,9 @@
 package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -20,11 +18,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,23 +37,6 @@ final class WarningsTest {
     engine = shop.engine();
     ada = shop.user("Ada", 1_000);
     cart = Checkout.by(ada.id()).item(shop.product("Mug", 1, 1_000).id(), 1);
-  }
-
-  @Test
-  void failedErasureKeepsItsFinishedCommitsAndCanBeRepeated() {
-    List<OrderId> ids = new ArrayList<>();
-    for (int i = 0; i < 250; i++) {
-      ids.add(engine.orders().checkout(cart.metadata("address", "Leeds")).orElseThrow().id());
-    }
-    shop.store().failCommit(2);
-    assertThatThrownBy(() -> engine.users().erase(ada.id()).orElseThrow())
-        .isInstanceOf(StoreException.class);
-    assertThat(ids)
-        .map(id -> engine.orders().metadata(id))
-        .contains(Map.of(), Map.of("address", "Leeds"));
-
-    engine.users().erase(ada.id()).orElseThrow();
-    assertThat(ids).allMatch(id -> engine.orders().metadata(id).isEmpty());
   }
 
   @ParameterizedTest

@@ -20,7 +20,8 @@ final class OpenWorkCounts {
           Map.entry("overdueOrders", OpenWork::overdueOrders),
           Map.entry("shortages", OpenWork::shortages),
           Map.entry("deadLetters", OpenWork::deadLetters),
-          Map.entry("refundedUnshippedOrders", OpenWork::refundedUnshippedOrders));
+          Map.entry("refundedUnshippedOrders", OpenWork::refundedUnshippedOrders),
+          Map.entry("strandedBalances", OpenWork::strandedBalances));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 

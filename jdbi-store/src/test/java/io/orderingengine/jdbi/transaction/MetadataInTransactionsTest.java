@@ -12,12 +12,16 @@ import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.NotErasable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spi.Table;
+import io.orderingengine.user.User;
 import io.orderingengine.user.UserErased;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -49,8 +53,15 @@ class MetadataInTransactionsTest {
   private void open(DatabaseKind kind) {
     shop = new TransactionalShopFixture(kind);
     engine = shop.engine;
-    ada = shop.user(100_000_000);
-    cart = Checkout.by(ada).item(shop.option(100_000).id(), 1).metadata("address", ADDRESS);
+    ada = shop.user(0);
+    cart =
+        Checkout.by(ada)
+            .itemAtPrice(shop.option(100_000).id(), 1, Money.ZERO)
+            .metadata("address", ADDRESS);
+  }
+
+  private static OrderId shipped(Orders orders, Checkout cart) {
+    return orders.ship(orders.checkout(cart).orElseThrow().id()).orElseThrow().id();
   }
 
   @AfterEach
@@ -66,13 +77,13 @@ class MetadataInTransactionsTest {
   @OnEachDatabase
   void metadataCommitsAndRollsBackWithTheTransaction(DatabaseKind kind) {
     open(kind);
-    OrderId kept = shop.inTransaction(() -> engine.orders().checkout(cart)).orElseThrow().id();
+    OrderId kept = shop.inTransaction(() -> shipped(engine.orders(), cart));
 
     assertThatThrownBy(
             () ->
                 shop.inTransaction(
                     () -> {
-                      OrderId id = engine.orders().checkout(cart).orElseThrow().id();
+                      OrderId id = shipped(engine.orders(), cart);
                       engine.orders().changeMetadata(kept, Map.of("gift", "yes")).orElseThrow();
                       assertThat(engine.orders().metadata(id)).containsEntry("address", ADDRESS);
                       engine.users().erase(ada).orElseThrow();
@@ -88,23 +99,48 @@ class MetadataInTransactionsTest {
   @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL_PLAIN_URL})
   void erasureClearsAnOrderThatIsNewerThanItsSnapshot(DatabaseKind kind) {
     open(kind);
-    shop.after(
-            () -> shop.otherProcess.orders().checkout(cart).orElseThrow(),
-            () -> engine.users().erase(ada))
+    shop.after(() -> shipped(shop.otherProcess.orders(), cart), () -> engine.users().erase(ada))
         .orElseThrow();
     assertThat(storedValues()).isZero();
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL_PLAIN_URL})
+  void erasureIsRejectedForAnOpenOrderThatIsNewerThanItsSnapshot(DatabaseKind kind) {
+    open(kind);
+    Outcome<User> outcome =
+        shop.after(
+            () -> shop.otherProcess.orders().checkout(cart).orElseThrow(),
+            () -> engine.users().erase(ada));
+
+    assertThat(outcome.rejection()).containsInstanceOf(NotErasable.class);
+    assertThat(engine.users().find(ada).orElseThrow().name()).isEqualTo("Ada");
+    assertThat(storedValues()).isOne();
+  }
+
+  @OnEachDatabase({POSTGRESQL, MARIADB, MYSQL_PLAIN_URL})
+  void erasureSeesAShipmentAndAReasonThatAreNewerThanItsSnapshot(DatabaseKind kind) {
+    open(kind);
+    OrderId id = engine.orders().checkout(cart).orElseThrow().id();
+    Orders other = shop.otherProcess.orders().withReason(ADDRESS);
+    shop.after(
+            () -> other.ship(id, NewShipment.ofRest().reference(ADDRESS), "k").orElseThrow(),
+            () -> engine.users().erase(ada))
+        .orElseThrow();
+
+    assertThat(List.of(shop.rows(Table.SHIPMENT_ITEMS), shop.rows(Table.ORDER_REASONS)))
+        .allSatisfy(rows -> assertThat(rows).singleElement().asString().doesNotContain(ADDRESS));
   }
 
   @OnEachDatabase
   void erasureLeavesNoNewerMetadataAtRepeatableRead(DatabaseKind kind) {
     open(kind);
-    OrderId old = engine.orders().checkout(cart).orElseThrow().id();
+    OrderId old = shipped(engine.orders(), cart);
     Orders other = shop.otherProcess.orders();
-    assertClearsOrRefuses(kind, ada, () -> other.checkout(cart).orElseThrow());
+    assertClearsOrRefuses(kind, ada, () -> shipped(other, cart));
 
-    UserId bob = shop.user(1_000);
+    UserId bob = shop.user(0);
     OrderId plain =
-        other.checkout(Checkout.by(bob).item(shop.option(1).id(), 1)).orElseThrow().id();
+        shipped(other, Checkout.by(bob).itemAtPrice(shop.option(1).id(), 1, Money.ZERO));
     assertClearsOrRefuses(
         kind, bob, () -> other.changeMetadata(plain, Map.of("address", ADDRESS)).orElseThrow());
     assertThat(engine.orders().metadata(old)).isEmpty();
@@ -258,6 +294,7 @@ class MetadataInTransactionsTest {
       checkOutAtOnce(500);
     }
     assertThat(storedValues()).isEqualTo(10_000);
+    shop.jdbc.execute("UPDATE " + shop.tables.prefix() + "order SET shipped_at = created_at");
 
     engine.users().erase(ada).orElseThrow();
 

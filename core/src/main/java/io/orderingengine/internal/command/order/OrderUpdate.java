@@ -1,5 +1,6 @@
 package io.orderingengine.internal.command.order;
 
+import io.orderingengine.internal.command.CreditRecipient;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.internal.order.mapper.LedgerPersistence;
@@ -190,7 +191,15 @@ public final class OrderUpdate {
 
   private <T> Decision<T> settleAndWrite(@Nullable Long refundId, Supplier<Decision<T>> result) {
     Rejection refusal = writer.write(settle(), refundId);
-    return refusal == null ? result.get() : Decision.reject(refusal);
+    if (refusal != null) {
+      return Decision.reject(refusal);
+    }
+    // Taking back a part of a credit grants its rest again.
+    boolean grantsCredit =
+        order.effects().storeCredit() > 0 && order.effects().withdrawals().isEmpty();
+    return grantsCredit
+        ? CreditRecipient.unlessErased(order.facts().userId(), context, result)
+        : result.get();
   }
 
   private LedgerPersistence.Change settle() {

@@ -14,18 +14,8 @@ import io.orderingengine.user.UserNotFound;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes a user's name and email address, or erases all personal data. Does nothing if the values
- * are unchanged.
- *
- * @param name the new name, or null to erase the data
- */
-public record ChangeUser(UserId id, @Nullable String name, @Nullable String email)
-    implements Command<User> {
-  public static ChangeUser erase(UserId id) {
-    return new ChangeUser(id, /* name= */ null, /* email= */ null);
-  }
-
+/** Changes a user's name and email address. Does nothing if the values are unchanged. */
+public record ChangeUser(UserId id, String name, @Nullable String email) implements Command<User> {
   /** Only an erasure leaves a user without a name. */
   public static boolean isErased(UserRow user) {
     return user.name().isEmpty();
@@ -33,7 +23,7 @@ public record ChangeUser(UserId id, @Nullable String name, @Nullable String emai
 
   @Override
   public String kind() {
-    return name == null ? "erase-user" : "change-user";
+    return "change-user";
   }
 
   @Override
@@ -47,20 +37,13 @@ public record ChangeUser(UserId id, @Nullable String name, @Nullable String emai
     if (row == null) {
       return Decision.reject(new UserNotFound(id));
     }
-    UserRow after = name == null ? row.erased(context.now()) : row.with(name, email, context.now());
-    if (isSame(row, after)) {
+    UserRow after = row.with(name, email, context.now());
+    if (row.name().equals(name) && Objects.equals(row.email(), email)) {
       context.guard(Table.USERS, row);
       return Decision.accept(context, RowConverter.user(row), row.id());
     }
     context.update(Table.USERS, row, after);
-    context.emit(
-        name == null ? EventType.USER_ERASED : EventType.USER_CHANGED, row.id(), row.id(), 0);
+    context.emit(EventType.USER_CHANGED, row.id(), row.id(), 0);
     return Decision.accept(context, RowConverter.user(after), row.id());
-  }
-
-  private static boolean isSame(UserRow row, UserRow other) {
-    return row.name().equals(other.name())
-        && Objects.equals(row.email(), other.email())
-        && Objects.equals(row.externalId(), other.externalId());
   }
 }

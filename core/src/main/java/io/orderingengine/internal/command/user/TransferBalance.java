@@ -1,6 +1,7 @@
 package io.orderingengine.internal.command.user;
 
 import io.orderingengine.balance.Balance;
+import io.orderingengine.internal.command.CreditRecipient;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
@@ -46,7 +47,10 @@ public record TransferBalance(ChangeBalance withdrawal, ChangeBalance topUp)
       rejection = topUp.apply(context);
     }
     return rejection == null
-        ? Decision.acceptAndRead(context, this, withdrawal.userId().value())
+        ? CreditRecipient.unlessErased(
+            topUp.userId().value(),
+            context,
+            () -> Decision.acceptAndRead(context, this, withdrawal.userId().value()))
         : Decision.reject(rejection);
   }
 

@@ -247,7 +247,7 @@ final class StorefrontTest extends StorefrontFixture {
   @Test
   void loginNeedsPasswordOfAccountThatIsNotErased() {
     signUp(browser, email);
-    UserId user = find(buy(plate)).userId();
+    UserId user = engine.orders().cancel(find(buy(plate)).id()).orElseThrow().userId();
     HttpBrowser other = shop.newBrowser();
     Map<String, String> again = Map.of("name", "Eve", "email", email, "password", "another one");
 

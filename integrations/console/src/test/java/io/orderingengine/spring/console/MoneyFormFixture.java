@@ -177,6 +177,16 @@ abstract class MoneyFormFixture {
     return List.of("option=" + mug);
   }
 
+  private List<String> strandedTopUp() {
+    Money amount = Money.of(500);
+    String key = "pi_" + ++payments;
+    UserId bob = shop.customer("Bob", 0);
+    OrderId id = shop.engine.balances().placeTopUp(bob, amount, key).orElseThrow().id();
+    shop.engine.users().erase(bob).orElseThrow();
+    shop.engine.payments().record(id, PaymentEvent.received(key, amount)).orElseThrow();
+    return List.of("id=" + bob, "amount", "5");
+  }
+
   private List<String> credit() {
     shop.engine.balances().topUp(ada, Money.of(50)).orElseThrow();
     return List.of("id=" + ada, "amount", "5");
@@ -213,6 +223,7 @@ abstract class MoneyFormFixture {
         new MoneyForm("try-again", MoneyFormFixture::failedRefund),
         new MoneyForm("credit-refund", it -> it.pendingRefund()),
         new MoneyForm("return-payout", MoneyFormFixture::pendingPayout),
+        new MoneyForm("pay-out", MoneyFormFixture::strandedTopUp),
         new MoneyForm("add-credit", MoneyFormFixture::credit),
         new MoneyForm("take-credit", MoneyFormFixture::credit));
   }

@@ -258,15 +258,49 @@ final class MoneyFormsTest {
   void erasedCustomerIsOfferedNoCredit() throws Exception {
     console = ConsoleFixture.withCreditLimit(store, 1);
     Order order = console.payByCard(cart, "pi_1");
-    String earlier = open("cancel", order);
+    engine.orders().ship(order.id()).orElseThrow();
+    String earlier = open("refund", order);
     engine.users().erase(ada).orElseThrow();
 
-    for (String action : List.of("refund", "refund-items", "cancel")) {
+    for (String action : List.of("refund", "refund-items")) {
       assertThat(open(action, order)).contains("<form").doesNotContain("refundTo");
     }
     assertThat(console.page(EntityType.CUSTOMER.url(ada.value()))).doesNotContain("Add credit");
-    assertThat(console.submitForm(earlier, "refundTo", "credit")).contains("was erased");
+    assertThat(console.submitForm(earlier, "amount", "5", "refundTo", "credit"))
+        .contains("was erased");
     assertThat(balance()).isZero();
+  }
+
+  @Test
+  void balanceOfAnErasedCustomerIsOpenWorkUntilItIsPaidOut() throws Exception {
+    String form = "act?do=pay-out&id=" + ada;
+    Order topUp = engine.balances().placeTopUp(ada, Money.of(2_000), "in").orElseThrow();
+    engine.users().erase(ada).orElseThrow();
+    assertThat(console.page("")).doesNotContain("stranded-balances");
+    engine.payments().record(topUp.id(), PaymentEvent.received("pi", topUp.toPay())).orElseThrow();
+    engine.balances().topUp(ada, Money.of(300)).orElseThrow();
+
+    assertThat(console.page("")).contains("stranded-balances");
+    assertThat(console.page("stranded-balances")).contains("$23.00", "do=pay-out");
+    assertThat(console.page(EntityType.CUSTOMER.url(ada.value()))).contains("do=pay-out");
+    assertThat(console.submitForm(console.page(form), "amount", "23")).contains("At most $20.00");
+
+    console.submitForm(console.page(form), "amount", "20");
+    console.submitForm(console.page(form), "amount", "3", "refundTo", "manual");
+    assertThat(engine.payments().pendingRefunds(topUp.id()))
+        .map(PendingRefund::amount)
+        .containsExactly(Money.of(2_000));
+    assertThat(balance()).isZero();
+    assertThat(console.page("")).doesNotContain("stranded-balances");
+  }
+
+  @Test
+  void balanceOfACurrentCustomerCannotBePaidOut() throws Exception {
+    engine.balances().topUp(ada, Money.of(300)).orElseThrow();
+
+    assertThat(script("do", "pay-out", "id", "" + ada, "amount", "3", "refundTo", "manual"))
+        .isGreaterThanOrEqualTo(400);
+    assertThat(balance()).isEqualTo(300);
   }
 
   @ParameterizedTest

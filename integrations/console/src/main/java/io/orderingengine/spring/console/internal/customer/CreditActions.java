@@ -56,7 +56,7 @@ public record CreditActions(OrderingEngine engine) {
         balance.isPositive() ? html.actionLink("take-credit", Message.TAKE_CREDIT, fields) : null);
   }
 
-  private Money balance(UserId user) {
+  Money balance(UserId user) {
     return engine.balances().find(user).map(Balance::amount).orElse(Money.ZERO);
   }
 
@@ -81,7 +81,7 @@ public record CreditActions(OrderingEngine engine) {
             context.translate(Message.CUSTOMER_ERASED));
   }
 
-  private ActionTarget target(LocalizedHtml html, User user) {
+  ActionTarget target(LocalizedHtml html, User user) {
     Money balance = balance(user.id());
     String address = EntityType.CUSTOMER.url(user.id().value());
     return new ActionTarget(
@@ -93,6 +93,11 @@ public record CreditActions(OrderingEngine engine) {
         new CustomerView(engine, html).statement(user, address + "&history="));
   }
 
+  static String key(PageContext context) {
+    String seen = context.parameter(PageContext.SEEN);
+    return seen.isEmpty() ? context.keyOrNew() : "console-credit-" + seen;
+  }
+
   private Outcome<ActionResult> change(PageContext context, UserId user, ActionResultType type) {
     Money amount = context.positiveAmount("amount");
     if (amount.compareTo(context.rules().creditLimit()) > 0) {
@@ -102,8 +107,7 @@ public record CreditActions(OrderingEngine engine) {
               Message.ABOVE_CREDIT_LIMIT, context.format(context.rules().creditLimit())));
     }
     context.requireNote();
-    String seen = context.parameter(PageContext.SEEN);
-    String key = seen.isEmpty() ? context.keyOrNew() : "console-credit-" + seen;
+    String key = key(context);
     Balances balances = engine.balances().withReason(context.reason(context.note()));
     return ActionResult.from(
         type == ActionResultType.CREDIT_ADDED

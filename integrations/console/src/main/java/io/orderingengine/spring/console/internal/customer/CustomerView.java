@@ -18,6 +18,7 @@ import io.orderingengine.spring.console.internal.order.OrderWithAccount;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -56,11 +57,21 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
                 Message.EXTERNAL_ID, user.externalId(),
                 Message.BALANCE, statement.equals(Html.NOTHING) ? null : balance(user),
                 Message.CREATED, user.createdAt()),
-            new CreditActions(engine).links(html, user)),
+            new CreditActions(engine).links(html, user),
+            payOutLink(user)),
         debts(user),
         orders(user, here + "&orders="),
         statement,
         coupons(user, here + "&coupons="));
+  }
+
+  private @Nullable Html payOutLink(User user) {
+    return Names.isErased(user) && new CreditActions(engine).balance(user.id()).isPositive()
+        ? tag(
+            "p",
+            Map.of("class", "actions"),
+            html.actionLink("pay-out", Message.PAY_OUT, Map.of("id", user.id())))
+        : null;
   }
 
   private @Nullable Money balance(User user) {

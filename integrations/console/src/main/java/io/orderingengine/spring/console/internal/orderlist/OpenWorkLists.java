@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages that list the orders and stock shortages that need an operator, oldest first. Stuck
- * refunds and dead letters have their own page classes.
+ * The pages that list the orders, balances and stock shortages that need an operator, oldest first.
+ * Stuck refunds and dead letters have their own page classes.
  */
 public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
@@ -84,6 +84,23 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
             Reports::overdueOrders),
         orderColumns(Message.EXPIRES),
         order -> row(context, order, order.expiresAt()),
+        context);
+  }
+
+  public Html strandedBalances(PageContext context) {
+    var html = new LocalizedHtml(context);
+    return show(
+        new Listing<>(
+            "stranded-balances",
+            Message.STRANDED_BALANCES,
+            Message.STRANDED_BALANCES_HINT,
+            Reports::strandedBalances),
+        List.of(Message.CUSTOMER, Message.BALANCE, Message.CHANGE),
+        balance ->
+            Arrays.asList(
+                Links.to(EntityType.CUSTOMER, balance.userId().value()),
+                balance.amount(),
+                html.actionLink("pay-out", Message.PAY_OUT, Map.of("id", balance.userId()))),
         context);
   }
 

@@ -56,11 +56,14 @@ record OpenWorkSection(
             "refunded-unshipped-orders"));
     tiles.add(problem(Message.OVERDUE_ORDERS, work.overdueOrders(), "overdue-orders"));
     tiles.add(problem(Message.SHORTAGES, work.shortages(), "shortages"));
+    if (work.strandedBalances() > 0) {
+      tiles.add(problem(Message.STRANDED_BALANCES, work.strandedBalances(), "stranded-balances"));
+    }
     tiles.add(problem(Message.DEAD_LETTERS, work.deadLetters(), "events"));
     boolean isAllClear =
         warnings.isEmpty()
             && stuck == 0
-            && new OpenWork(work.stuckRefunds(), 0, 0, 0, 0, 0).equals(work);
+            && new OpenWork(work.stuckRefunds(), 0, 0, 0, 0, 0, 0).equals(work);
     return new LocalizedHtml(context)
         .section(
             Message.OPEN_WORK,

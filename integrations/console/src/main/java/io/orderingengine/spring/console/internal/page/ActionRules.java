@@ -57,13 +57,14 @@ public record ActionRules(
 
   /**
    * Returns whether the action is off, is hidden, or repeats a hidden action. Hiding both refund
-   * forms also hides the refund of store credit, which also pays money out.
+   * forms also hides the refund of store credit and the payout, which also pay money out.
    */
   public boolean isHidden(String code) {
     return hidden.contains(code)
         || lacksCreditFor(code)
         || HIDDEN_WITH.getOrDefault(code, Set.of()).stream().anyMatch(hidden::contains)
-        || (code.equals("refund-store-credit") && hidden.containsAll(REFUND_FORMS));
+        || ((code.equals("refund-store-credit") || code.equals("pay-out"))
+            && hidden.containsAll(REFUND_FORMS));
   }
 
   public boolean restrictsWaivers() {

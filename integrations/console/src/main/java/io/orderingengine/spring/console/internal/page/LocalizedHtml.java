@@ -34,6 +34,7 @@ public record LocalizedHtml(PageContext context) {
           Message.WAIVE,
           Message.COLLECT,
           Message.TAKE_CREDIT,
+          Message.PAY_OUT,
           Message.CANCEL_ORDERS,
           Message.REFUND_ORDER,
           Message.REFUND_ORDERS,

@@ -10,6 +10,7 @@ import io.orderingengine.spring.console.internal.catalog.ExternalIdActions;
 import io.orderingengine.spring.console.internal.catalog.IncomingAction;
 import io.orderingengine.spring.console.internal.catalog.StockActions;
 import io.orderingengine.spring.console.internal.customer.CreditActions;
+import io.orderingengine.spring.console.internal.customer.PayOutAction;
 import io.orderingengine.spring.console.internal.operations.EventActions;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
@@ -99,6 +100,7 @@ final class ActionDispatcher implements FormPage {
     var credit = new CreditActions(engine);
     add("add-credit", Message.ADD_CREDIT, credit::add);
     add("take-credit", Message.TAKE_CREDIT, credit::takeBack);
+    add("pay-out", Message.PAY_OUT, new PayOutAction(engine)::prepare);
     var shipments = new ShipmentActions(engine);
     add("ship", Message.SHIP, shipments::ship);
     add("already-left", Message.RECORD_LEFT, shipments::recordLeft);
