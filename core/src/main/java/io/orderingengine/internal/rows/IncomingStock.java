@@ -9,6 +9,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,14 +129,11 @@ public final class IncomingStock {
     ProductOptionRow option = stock.row();
     long onHand = StockEditor.onHand(new StockRows(option, /* reserved= */ 0), units());
     if (onHand < wanted) {
-      StockRows rows =
-          stock
-              .context()
-              .later()
-              .lookUp(
-                  List.of(
-                      StockRows.class, option.id(), Objects.requireNonNull(option.countVersion())),
-                  queries -> Objects.requireNonNull(queries.stock(option.id())));
+      long version = Objects.requireNonNull(option.countVersion());
+      List<Object> name = List.of(StockRows.class, option.id(), version);
+      Function<StoreQueries, StockRows> query =
+          queries -> Objects.requireNonNull(queries.stock(option.id()));
+      StockRows rows = stock.context().later().lookUp(name, query);
       if (rows == null) {
         return null;
       }
