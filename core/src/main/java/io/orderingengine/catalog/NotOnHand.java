@@ -24,7 +24,7 @@ public record NotOnHand(ProductOptionId optionId, long requested, long onHand)
   @Override
   public String message() {
     return ("Option %s has %d units on hand, so %d cannot be removed; its other units are incoming."
-            + " Book their delivery first, or state both figures with setStockLevel.")
+            + " State both figures with setStockLevel.")
         .formatted(optionId, onHand, requested);
   }
 }

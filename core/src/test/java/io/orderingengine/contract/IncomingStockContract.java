@@ -141,13 +141,11 @@ public abstract class IncomingStockContract extends StoreContract {
     Catalog catalog = engine.catalog();
     buy(4);
     assertRejected(() -> catalog.compareAndSetStock(lp, 6, 0), new NotOnHand(lp, 6, 0));
-    assertRejected(() -> catalog.adjustStock(lp, -1), new NotOnHand(lp, 1, 0));
     assertThat(new NotOnHand(lp, 6, 0).message()).contains("setStockLevel");
 
     book(3);
-    assertRejected(() -> catalog.adjustStock(lp, -4, key()), new NotOnHand(lp, 4, 3));
-    catalog.adjustStock(lp, -1).orElseThrow();
-    catalog.compareAndSetStock(lp, 5, 3).orElseThrow();
+    assertRejected(() -> catalog.compareAndSetStock(lp, 6, 2), new NotOnHand(lp, 4, 3));
+    catalog.compareAndSetStock(lp, 6, 3).orElseThrow();
     assertLevel(0, 7, 3, 0);
 
     catalog.setStockLevel(lp, 0, 4, null).orElseThrow();
@@ -155,30 +153,21 @@ public abstract class IncomingStockContract extends StoreContract {
   }
 
   @Test
-  void twoCallersCannotRemoveTheSameUnit() {
-    for (boolean isReserved : List.of(false, true)) {
-      lp = option(10, 1);
-      announce(10);
-      if (isReserved) {
-        buy(2);
-      }
+  void unitsMayBreakBeforeTheirDeliveryIsBooked() {
+    book(-2);
+    book(10);
 
-      var slow = overtakenBy(() -> book(-1)).catalog().adjustStock(lp, -1);
-
-      assertThat(slow.rejection()).contains(new NotOnHand(lp, 1, 0));
-    }
+    assertLevel(8, 0, 8, 0);
   }
 
   @Test
-  void saleDuringARemovalDoesNotHideTheUnitsOnHand() {
+  void reservedUnitsCountAsOnHand() {
     book(1);
     buy(2);
-    var interleaving = new InterleavingStore(store);
-    interleaving.beforeNextQuery("stock", () -> buy(3));
 
-    engine(interleaving, clock).catalog().adjustStock(lp, -1).orElseThrow();
+    engine.catalog().compareAndSetStock(lp, 8, 7).orElseThrow();
 
-    assertLevel(0, 9, 4, 0);
+    assertLevel(0, 9, 7, 0);
   }
 
   @Test

@@ -122,7 +122,7 @@ public final class IncomingStock {
    * returns null. The command must have checked the stock, which is enough if nothing is incoming.
    * Sales do not change the units on hand, so the answer holds until the count version changes.
    */
-  public @Nullable Long claimFromShelf(long wanted) {
+  public @Nullable Long onHandUpTo(long wanted) {
     if (units() == 0) {
       return wanted;
     }
@@ -139,7 +139,6 @@ public final class IncomingStock {
       }
       onHand = StockEditor.onHand(rows, units());
     }
-    add(0); // conflicts with another removal of these very units
     return Math.max(0, Math.min(wanted, onHand));
   }
 

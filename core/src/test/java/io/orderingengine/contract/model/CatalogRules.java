@@ -184,10 +184,6 @@ final class CatalogRules {
       return ResultFormat.rejection("OUT_OF_STOCK", option.id, -units, option.stock);
     }
     var stock = new IncomingRules(model);
-    long onHand = Math.max(0, stock.onHand(option));
-    if (option.incoming != null && option.incoming > 0 && onHand + units < 0) {
-      return ResultFormat.rejection("NOT_ON_HAND", option.id, -units, onHand);
-    }
     touch(option, "STOCK_ADJUSTED", stock.add(option, units - stock.receive(option, units), null));
     return null;
   }

@@ -166,7 +166,6 @@ public abstract class ModelContract {
           "no NOT_ERASABLE",
           "no NOT_EXCHANGEABLE",
           "no NOT_FOR_SALE",
-          "no NOT_ON_HAND",
           "no NOT_PAYABLE",
           "no NOT_REFUNDABLE",
           "no NOT_REPLACEABLE",

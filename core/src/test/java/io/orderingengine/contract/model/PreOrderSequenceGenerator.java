@@ -43,7 +43,6 @@ record PreOrderSequenceGenerator(Random random) {
               List.of(new Call.Returned(option, 1 + units / 3, random.nextInt(3) == 0)),
               null);
       case 15, 16 -> new Call.SetStockLevel(option, random.nextInt(5), 2L * random.nextInt(3));
-      case 17 -> new Call.AdjustStock(option, -units, null);
       default -> new Call.FindWaiting(order, option);
     };
   }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ConflictingCount;
-import io.orderingengine.catalog.NotOnHand;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
@@ -138,23 +137,6 @@ class JoinedIncomingStockTest {
           () -> shop.engine.catalog().setStockLevel(lp, 1, 500, null).orElseThrow());
 
       assertThat(other.stockLevel(lp)).contains(new StockLevel(lp, 1, 0, 501, 0));
-    }
-  }
-
-  @OnEachDatabase
-  void unitThatWasRemovedAfterTheSnapshotIsNotRemovedAgain(DatabaseKind kind) {
-    try (var shop = new TransactionalShopFixture(kind)) {
-      Catalog other = shop.otherProcess.catalog();
-      ProductOptionId lp = shop.option(1).id();
-      other.adjustIncoming(lp, 9, "po").orElseThrow();
-      shop.otherProcess.orders().checkout(Checkout.by(shop.user(999)).item(lp, 2)).orElseThrow();
-
-      Outcome<?> second =
-          shop.after(
-              () -> other.adjustStock(lp, -1).orElseThrow(),
-              () -> shop.engine.catalog().adjustStock(lp, -1));
-
-      assertThat(second.rejection()).contains(new NotOnHand(lp, 1, 0));
     }
   }
 
