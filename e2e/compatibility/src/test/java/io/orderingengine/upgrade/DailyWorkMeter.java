@@ -44,8 +44,7 @@ final class DailyWorkMeter implements AutoCloseable {
       pool.setConnectionInitSql("SET optimizer_switch = 'index_condition_pushdown=off'");
     }
     engine =
-        OrderingEngine.builder()
-            .manualMaintenance()
+        AnyRelease.builder()
             .store(JdbiStore.of(pool).reserveConnections(false).build())
             .clock(clock)
             .build();

@@ -92,10 +92,7 @@ class KeysAfterUpgradeTest {
     public List<String> apply(DataSource database) {
       Schema.in(database).migrate();
       try (OrderingEngine engine =
-          OrderingEngine.builder()
-              .manualMaintenance()
-              .store(JdbiStore.of(database).build())
-              .build()) {
+          AnyRelease.builder().store(JdbiStore.of(database).build()).build()) {
         UserId ada = register(engine);
         ProductOptionId mug = addProduct(engine.catalog());
         Checkout cart = Checkout.by(ada).item(mug, 4);

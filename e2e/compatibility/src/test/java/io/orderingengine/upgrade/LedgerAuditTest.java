@@ -100,11 +100,7 @@ class LedgerAuditTest {
       Schema.in(database).migrate();
       Clock clock = Clock.fixed(Instant.parse("2026-03-01T09:00:00Z"), ZoneOffset.UTC);
       try (OrderingEngine engine =
-          OrderingEngine.builder()
-              .manualMaintenance()
-              .store(JdbiStore.of(database).build())
-              .clock(clock)
-              .build()) {
+          AnyRelease.builder().store(JdbiStore.of(database).build()).clock(clock).build()) {
         NewUser ada = NewUser.named("Ada").openingBalance(Money.of(1_000));
         NewProduct mug = NewProduct.of("Acme", "Mug").option("red", Money.of(1_000), 9);
         Checkout cart =

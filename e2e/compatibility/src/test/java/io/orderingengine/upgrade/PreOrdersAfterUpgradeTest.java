@@ -49,10 +49,7 @@ class PreOrdersAfterUpgradeTest {
 
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
-    return OrderingEngine.builder()
-        .manualMaintenance()
-        .store(JdbiStore.of(database).build())
-        .build();
+    return AnyRelease.builder().store(JdbiStore.of(database).build()).build();
   }
 
   /** Sells the only option until it is sold out, and books a delivery of 10 units. */
@@ -60,10 +57,7 @@ class PreOrdersAfterUpgradeTest {
     @Override
     public List<String> apply(DataSource database) {
       try (OrderingEngine engine =
-          OrderingEngine.builder()
-              .manualMaintenance()
-              .store(JdbiStore.of(database).build())
-              .build()) {
+          AnyRelease.builder().store(JdbiStore.of(database).build()).build()) {
         UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
         ProductOptionId lp =
             engine.catalog().page(PageRequest.oldestFirst(1)).items().get(0).onlyOption().id();

@@ -93,11 +93,7 @@ class ReductionsAfterUpgradeTest {
 
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
-    return OrderingEngine.builder()
-        .manualMaintenance()
-        .store(JdbiStore.of(database).build())
-        .events(true)
-        .build();
+    return AnyRelease.builder().store(JdbiStore.of(database).build()).events(true).build();
   }
 
   /** Cancels an order and takes units of two others back. */

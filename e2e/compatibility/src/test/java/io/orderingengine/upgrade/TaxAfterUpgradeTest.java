@@ -108,11 +108,7 @@ class TaxAfterUpgradeTest {
 
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
-    return OrderingEngine.builder()
-        .manualMaintenance()
-        .store(JdbiStore.of(database).build())
-        .events(true)
-        .build();
+    return AnyRelease.builder().store(JdbiStore.of(database).build()).events(true).build();
   }
 
   /** Places a cart of 2,000, and returns its serialized form in Base64. */

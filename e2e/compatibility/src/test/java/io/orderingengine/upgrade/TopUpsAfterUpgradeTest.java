@@ -67,10 +67,7 @@ class TopUpsAfterUpgradeTest {
 
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
-    return OrderingEngine.builder()
-        .manualMaintenance()
-        .store(JdbiStore.of(database).build())
-        .build();
+    return AnyRelease.builder().store(JdbiStore.of(database).build()).build();
   }
 
   /** Records the payment of every order without migrating first, and returns the orders' states. */
@@ -78,10 +75,7 @@ class TopUpsAfterUpgradeTest {
     @Override
     public List<String> apply(DataSource database) {
       try (OrderingEngine engine =
-          OrderingEngine.builder()
-              .manualMaintenance()
-              .store(JdbiStore.of(database).build())
-              .build()) {
+          AnyRelease.builder().store(JdbiStore.of(database).build()).build()) {
         var payment = PaymentEvent.received("pi", Money.of(900));
         return engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(9)).items().stream()
             .map(
