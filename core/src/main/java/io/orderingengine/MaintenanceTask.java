@@ -29,7 +29,8 @@ public enum MaintenanceTask {
 
   /**
    * Merges the sales counts from which the best-seller list is computed, and deletes expired
-   * counts. Runs every 10 minutes, and is always enabled.
+   * counts. Runs every 10 minutes, and does nothing while the shop's {@linkplain
+   * OrderingEngineBuilder#bestSellers best sellers} are off.
    */
   BEST_SELLER_COMPACTION
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.orderingengine.MaintenanceSettings;
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.BestSeller;
@@ -127,6 +128,18 @@ public abstract class ShopSwitchesContract extends StoreContract {
     assertThatIllegalStateException()
         .isThrownBy(() -> engine.catalog().bestSellers(DAY, 5))
         .withMessageContaining("bestSellers(true)");
+  }
+
+  @Test
+  void runningWorkerCompactsTheCountsOfAnotherProcess() {
+    Checkout cart = cartWithBothOff();
+    OrderingEngine worker = start(builder());
+    buy(start(builder().bestSellers(true)), cart);
+    clock.advance(DAY.multipliedBy(100));
+
+    worker.maintenance().runOnce(MaintenanceTask.BEST_SELLER_COMPACTION).orElseThrow();
+
+    assertThat(store.queries().chunk(Table.SALES, 0, 10)).isEmpty();
   }
 
   @Test

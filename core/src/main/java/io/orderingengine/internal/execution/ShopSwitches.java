@@ -1,7 +1,5 @@
 package io.orderingengine.internal.execution;
 
-import io.orderingengine.exception.OutcomeUnknownException;
-import io.orderingengine.exception.StoreException;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
@@ -60,11 +58,16 @@ public final class ShopSwitches {
     try {
       refresh(store.queries());
       storeEach();
-    } catch (StoreException | OutcomeUnknownException failure) {
+    } catch (RuntimeException failure) {
       if (!requested.isEmpty()) {
         LOGGER.log(Level.WARNING, "cannot store " + requested + " yet, and will retry", failure);
       }
     }
+  }
+
+  /** Reads the switches of other processes, and keeps the known state if the store fails. */
+  public void tryRefresh() {
+    request(Map.of());
   }
 
   /** Stores the switches that {@link #request} could not. Usually does nothing. */

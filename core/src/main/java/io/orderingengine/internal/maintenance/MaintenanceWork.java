@@ -108,7 +108,11 @@ public record MaintenanceWork(
   }
 
   public boolean compactSales(TaskRun run) {
-    return bestSellers.compact(run::count, run.supervisor());
+    if (!switches.isOn(ShopFeature.BEST_SELLERS)) {
+      switches.tryRefresh();
+    }
+    return switches.isOn(ShopFeature.BEST_SELLERS)
+        && bestSellers.compact(run::count, run.supervisor());
   }
 
   public boolean writesEvents() {

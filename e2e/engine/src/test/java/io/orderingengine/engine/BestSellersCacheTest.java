@@ -94,7 +94,8 @@ class BestSellersCacheTest {
 
   @Test
   void queryThrowsIfBestSellersAreDisabled() {
-    try (OrderingEngine plain = OrderingEngine.builder().manualMaintenance().store(store).build()) {
+    try (OrderingEngine plain =
+        OrderingEngine.builder().manualMaintenance().store(store).bestSellers(false).build()) {
       assertThatThrownBy(() -> plain.catalog().bestSellers(WINDOW, 5))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("bestSellers(true)");
