@@ -35,7 +35,8 @@ final class StripeLiveModeTest extends StripeFixture {
           }
         };
     account.apiKey = key;
-    try (OrderingEngine live = OrderingEngine.builder().store(durable).build()) {
+    try (OrderingEngine live =
+        OrderingEngine.builder().manualMaintenance().store(durable).build()) {
       stripe = settings().apiKey(key).build(live);
       ShopFixtures rows = ShopFixtures.over(live);
       Checkout cart =
