@@ -202,6 +202,8 @@ final class OrderingEngineAutoConfigurationTest {
   private static final class UnresponsiveStore extends ForwardingStore {
     private final CountDownLatch end;
 
+    volatile boolean hangs;
+
     UnresponsiveStore(CountDownLatch end) {
       super(InMemoryStore.create());
       this.end = end;
@@ -210,7 +212,9 @@ final class OrderingEngineAutoConfigurationTest {
     @Override
     public StoreQueries queries() {
       try {
-        end.await();
+        if (hangs) {
+          end.await();
+        }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -227,6 +231,7 @@ final class OrderingEngineAutoConfigurationTest {
         .withBean(OrderingStore.class, () -> new UnresponsiveStore(end))
         .run(
             context -> {
+              context.getBean(UnresponsiveStore.class).hangs = true;
               long begin = System.nanoTime();
               Health health = context.getBean(HealthIndicator.class).health();
               assertThat(health.getStatus().getCode()).isEqualTo("DOWN");
