@@ -69,30 +69,12 @@ final class DatabaseDemoStorage implements DemoStorage {
 
   @Override
   public <R> R withEngine(Function<OrderingEngine, R> work) {
-    dropBaselineTables();
     try (HikariDataSource pool = pool();
         OrderingEngine engine =
             OrderingEngine.builder()
                 .store(JdbiStore.of(pool).tablePrefix(prefix).build())
                 .build()) {
       return work.apply(engine);
-    }
-  }
-
-  /**
-   * Drops the tables of the {@link PlainUpdateBaseline}, because the engine refuses an H2 file with
-   * other tables. In the demo's own file, that includes those of a run that was killed.
-   */
-  private void dropBaselineTables() {
-    try (Connection connection = connect();
-        Statement statement = connection.createStatement()) {
-      for (String table : tables(connection, url.equals(H2_FILE) ? "demo_" : prefix)) {
-        if (table.toLowerCase(Locale.ROOT).endsWith("_" + PlainUpdateBaseline.TABLE)) {
-          statement.execute("DROP TABLE " + table);
-        }
-      }
-    } catch (SQLException lost) {
-      throw new IllegalStateException(lost);
     }
   }
 
@@ -120,7 +102,7 @@ final class DatabaseDemoStorage implements DemoStorage {
   public void close() {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
-      List<String> tables = tables(connection, prefix);
+      List<String> tables = tables(connection);
       while (!tables.isEmpty()) {
         if (!tables.removeIf(table -> isDropped(table, statement))) {
           throw new IllegalStateException("These tables cannot be dropped: " + tables);
@@ -131,7 +113,7 @@ final class DatabaseDemoStorage implements DemoStorage {
     }
   }
 
-  private static List<String> tables(Connection connection, String prefix) throws SQLException {
+  private List<String> tables(Connection connection) throws SQLException {
     List<String> tables = new ArrayList<>();
     try (ResultSet found =
         connection

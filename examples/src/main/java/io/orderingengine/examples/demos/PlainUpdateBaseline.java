@@ -15,31 +15,34 @@ import java.util.concurrent.TimeUnit;
  * decrement the same stock row, each on its own connection.
  */
 final class PlainUpdateBaseline {
-  static final String TABLE = "bare";
-
   private static final long WARM_UP = TimeUnit.SECONDS.toNanos(2);
   private static final long MEASURED = TimeUnit.SECONDS.toNanos(5);
 
   private PlainUpdateBaseline() {}
 
   static long perSecond(DatabaseDemoStorage database, int callers, PrintStream out) {
-    String table = database.table(TABLE);
-    try (Connection connection = database.connect();
-        Statement statement = connection.createStatement()) {
-      statement.execute("CREATE TABLE " + table + " (id INT PRIMARY KEY, stock BIGINT NOT NULL)");
-      statement.execute("INSERT INTO " + table + " VALUES (1, 1000000000)");
-    } catch (SQLException refused) {
-      throw new IllegalStateException(refused);
-    }
+    String table = database.table("bare");
+    execute(database, "CREATE TABLE " + table + " (id INT PRIMARY KEY, stock BIGINT NOT NULL)");
+    execute(database, "INSERT INTO " + table + " VALUES (1, 1000000000)");
     long begin = System.nanoTime() + WARM_UP;
     List<Callable<Long>> tasks =
         Collections.nCopies(callers, () -> updates(database, table, begin));
     try {
       List<Long> updates = ParallelTaskRunner.run("plain UPDATE", callers, tasks, out);
+      execute(database, "DROP TABLE " + table); // the engine refuses an H2 file that has it
       return updates.stream().mapToLong(each -> each).sum() * 1_000_000_000 / MEASURED;
     } catch (IllegalStateException refused) {
       throw new BadOptionException(
           "callers", "asks for more connections than the server has: " + refused.getMessage());
+    }
+  }
+
+  private static void execute(DatabaseDemoStorage database, String sql) {
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    } catch (SQLException refused) {
+      throw new IllegalStateException(refused);
     }
   }
 
