@@ -13,9 +13,9 @@ import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Which {@link ShopFeature}s are on, as far as this process has read. Thread-safe.
@@ -36,7 +36,7 @@ public final class ShopSwitches {
 
   private final OrderingStore store;
   private final InstantSource clock;
-  private final AtomicReference<SwitchState> state = new AtomicReference<>(SwitchState.INITIAL);
+  private volatile SwitchState state = SwitchState.INITIAL;
 
   /** The switches that this process must still store. */
   private final Map<ShopFeature, Boolean> requested = new ConcurrentSkipListMap<>();
@@ -79,7 +79,7 @@ public final class ShopSwitches {
   }
 
   private void storeEach() {
-    for (Map.Entry<ShopFeature, Boolean> wanted : requested.entrySet()) {
+    for (Map.Entry<ShopFeature, Boolean> wanted : new TreeMap<>(requested).entrySet()) {
       if (store(wanted.getKey(), wanted.getValue())) {
         requested.remove(wanted.getKey(), wanted.getValue());
       }
@@ -88,7 +88,7 @@ public final class ShopSwitches {
 
   /** Returns false if the store is read-only. */
   private boolean store(ShopFeature feature, boolean isOn) {
-    for (SwitchState known = state.get(); known.isOn(feature) != isOn; known = state.get()) {
+    for (SwitchState known = state; known.isOn(feature) != isOn; known = state) {
       if (store.isReadOnly()) {
         return false;
       }
@@ -98,7 +98,7 @@ public final class ShopSwitches {
         apply(row);
       } catch (StoreGuardException taken) {
         refresh(store.queries());
-        if (state.get().nextId() == known.nextId()) {
+        if (state.nextId() == known.nextId()) {
           throw taken;
         }
       }
@@ -106,21 +106,23 @@ public final class ShopSwitches {
     return true;
   }
 
-  private void apply(SettingRow row) {
-    state.updateAndGet(known -> row.id() < known.nextId() ? known : known.after(row));
+  private synchronized void apply(SettingRow row) {
+    if (row.id() >= state.nextId()) {
+      state = state.after(row);
+    }
   }
 
   private void refresh(StoreQueries queries) {
     List<SettingRow> rows;
     do {
-      rows = queries.chunk(Table.SETTINGS, state.get().nextId() - 1, CHUNK);
+      rows = queries.chunk(Table.SETTINGS, state.nextId() - 1, CHUNK);
       rows.forEach(this::apply);
     } while (rows.size() == CHUNK);
   }
 
   /** Returns whether the feature is on as far as is known, or this process will switch it on. */
   public boolean isOn(ShopFeature feature) {
-    return requested.getOrDefault(feature, state.get().isOn(feature));
+    return requested.getOrDefault(feature, state.isOn(feature));
   }
 
   /** Like {@link #isOn(ShopFeature)}, after reading the switches of other processes. */
@@ -130,7 +132,7 @@ public final class ShopSwitches {
   }
 
   SwitchState state() {
-    return state.get();
+    return state;
   }
 
   /** Reads a command's rows for the engine's own transaction. */
@@ -146,7 +148,7 @@ public final class ShopSwitches {
 
   /** Reads a command's rows, and any new switch with them. */
   Rows readWithSwitch(OrderingStore from, RowKeys keys) {
-    long nextId = state.get().nextId();
+    long nextId = state.nextId();
     RowKeys next = RowKeys.builder().row(Table.SETTINGS, nextId).build();
     Rows rows = from.read(RowKeys.union(List.of(keys, next)));
     if (rows.find(Table.SETTINGS, nextId) != null) {
