@@ -134,7 +134,7 @@ public abstract class ShopSwitchesContract extends StoreContract {
   void runningWorkerCompactsTheCountsOfAnotherProcess() {
     Checkout cart = cartWithBothOff();
     OrderingEngine worker = start(builder());
-    buy(start(builder().bestSellers(true)), cart);
+    buy(start(builder().events(true).bestSellers(true)), cart);
     clock.advance(DAY.multipliedBy(100));
 
     worker.maintenance().runOnce(MaintenanceTask.BEST_SELLER_COMPACTION).orElseThrow();
