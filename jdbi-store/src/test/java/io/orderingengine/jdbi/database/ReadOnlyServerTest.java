@@ -29,6 +29,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,7 @@ class ReadOnlyServerTest {
   void frozenServerRefusesJoinedCommands(DatabaseKind kind) throws SQLException {
     DataSource database = kind.newDatabase();
     TestDatabase.createTables(database);
-    var current = new ThreadLocal<Connection>();
+    var current = new AtomicReference<Connection>();
     try (HikariDataSource pool = TestDatabase.pool(database);
         var shop = new MugShopFixture(joining(pool, current));
         Connection older = pool.getConnection()) {
@@ -138,7 +139,7 @@ class ReadOnlyServerTest {
           connection.commit();
         }
       } finally {
-        current.remove();
+        current.set(null);
         freeze(kind, database, false);
       }
       assertThat(idBlocks(pool)).isEqualTo(idBlocks);
@@ -146,12 +147,12 @@ class ReadOnlyServerTest {
       current.set(older);
       shop.buy().orElseThrow();
       older.commit();
-      current.remove();
+      current.set(null);
       shop.assertSold(shop.store, 1);
     }
   }
 
-  private static OrderingStore joining(DataSource pool, ThreadLocal<Connection> current) {
+  private static OrderingStore joining(DataSource pool, AtomicReference<Connection> current) {
     return JdbiStore.of(pool).joining(HostConnection.tracking(current::get)).build();
   }
 
