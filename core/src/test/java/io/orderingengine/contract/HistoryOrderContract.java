@@ -229,6 +229,22 @@ public abstract class HistoryOrderContract extends StoreContract {
   }
 
   @Test
+  void failureOfAnotherEnginesRefundPrecedesItsCredit() {
+    order = engine.balances().placeTopUp(ada, Money.of(3_000), "top-up").orElseThrow().id();
+    try (OrderingEngine other = engine(store, clock)) {
+      receive(other, order, "card", 3_000);
+      var refunded = PaymentEvent.refunded("card", "re", Money.of(500));
+      other.payments().record(order, refunded).orElseThrow();
+    }
+    clock.advance(Duration.ofSeconds(5));
+    var failed = PaymentEvent.refundFailed("card", "re", Money.of(500));
+    engine.payments().record(order, failed).orElseThrow();
+
+    assertThat(List.of(totals().refunds().total(), totals().recovered().total()))
+        .containsOnly(Money.ZERO);
+  }
+
+  @Test
   void ordinaryOrderKeepsTheTimeOfAClockThatStands() {
     order = engine.orders().place(unpaidCart()).orElseThrow().id();
     receive(engine, order, "card", 1_000);
