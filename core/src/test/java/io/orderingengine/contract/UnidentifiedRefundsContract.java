@@ -15,6 +15,7 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -265,6 +266,58 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     assertThat(pendingRefunds()).containsExactly("c 400");
   }
 
+  @Test
+  void wholeEarlierSumCountsOnceAfterAnAmbiguousReport() {
+    provider.supportsListing = false;
+    loseResponseAndReportIt(500, 200);
+    report(500);
+    sendRefundsFor(HOUR);
+
+    assertThat(provider.refunds()).containsExactly("c 200");
+    cancel();
+    assertThat(pendingRefunds()).containsExactly("c 300");
+  }
+
+  @Test
+  void ambiguousReportCompletesTheEarlierSum() {
+    received("c", 1_000);
+    provider.supportsListing = false;
+    refundWithoutAnId(500);
+    report(300);
+    refund(500);
+    provider.responsesToLose = 1;
+    sendRefunds();
+    report(200);
+    record(provider.events().get(0));
+    sendRefundsFor(HOUR);
+
+    assertThat(provider.refunds()).containsExactly("c 200", "c 200", "c 100");
+    assertThat(pendingRefunds()).isEmpty();
+  }
+
+  @Test
+  void retryAfterAllPartsOfTheEarlierSumSendsTheWholeRefund() {
+    provider.supportsListing = false;
+    timeOutAndReport(500, 300, 200);
+    sendRefundsFor(HOUR);
+    assertNeedsOperator("d300");
+    engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
+    sendRefundsFor(HOUR);
+
+    assertThat(provider.refunds()).containsExactly("c 300");
+    cancel();
+    assertThat(pendingRefunds()).containsExactly("c 200");
+  }
+
+  private void loseResponseAndReportIt(long earlier, long amount) {
+    received("c", 1_000);
+    refundWithoutAnId(earlier);
+    refund(amount);
+    provider.responsesToLose = 1;
+    sendRefunds();
+    record(provider.events().get(0));
+  }
+
   private void assertCancellationSends(long expected, long... reported) {
     received("c", 1_000);
     refundWithoutAnId(500);
@@ -280,13 +333,14 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     return record(PaymentEvent.refunded("c", "d" + amount, Money.of(amount)));
   }
 
-  private void timeOutAndReport(long earlier, long amount) {
+  private void timeOutAndReport(long earlier, long amount, long... reportedFirst) {
     received("c", 1_000);
     refundWithoutAnId(earlier);
     refund(amount);
     provider.response = FakeProvider.Response.FAILS;
     sendRefunds();
     provider.response = FakeProvider.Response.ACCEPTS;
+    Arrays.stream(reportedFirst).forEach(this::report);
     report(amount);
   }
 

@@ -1,5 +1,7 @@
 package io.orderingengine.internal.order.ledger;
 
+import static java.util.function.Predicate.not;
+
 import io.orderingengine.internal.order.ledger.ProviderRefund.State;
 import io.orderingengine.order.RepaymentReason;
 import java.time.Instant;
@@ -47,7 +49,8 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
       reused = unidentified().filter(refund -> refund.amount() == amount).findFirst();
       matched = reused.isPresent() ? amount : match(amount, null);
     } else if (amount <= ProviderPayment.sum(unidentified())) {
-      matched = consume(amount, unidentified());
+      long completing = match(amount, null);
+      matched = completing > 0 ? completing : consume(amount, unidentified());
     }
     RepaymentReason reason =
         matched == 0 ? RepaymentReason.RETURNED_ELSEWHERE : RepaymentReason.REFUND;
@@ -72,23 +75,36 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
    */
   private long match(long amount, @Nullable ProviderRefund report) {
     List<ProviderRefund> all = unidentified().toList();
-    List<ProviderRefund> others = possibleParts().filter(other -> other != report).toList();
+    List<ProviderRefund> others =
+        Stream.concat(possibleParts(), ambiguous()).filter(other -> other != report).toList();
     List<ProviderRefund> unmatched =
         others.stream().filter(other -> other.match().amount() == 0).toList();
     for (ProviderRefund one : all) {
       var parts = SubsetSum.find(unmatched, one.amount() - amount);
       if (parts.isPresent()) {
-        return consumeTogether(amount, parts.get(), List.of(one));
+        return share(consume(one.amount(), Stream.of(one)), amount, parts.get());
       }
     }
+    long left = ProviderPayment.sum(all.stream());
     long original =
-        Math.addExact(
-            ProviderPayment.sum(all.stream()),
-            others.stream().mapToLong(other -> other.match().amount()).sum());
-    return SubsetSum.find(others, original - amount)
-        .map(parts -> consumeTogether(amount, parts, all))
-        .orElseGet(
-            () -> report == null && amount > unrefunded() ? consume(amount, all.stream()) : 0);
+        Math.addExact(left, others.stream().mapToLong(other -> other.match().amount()).sum());
+    var parts = SubsetSum.find(others, original - amount);
+    if (parts.isEmpty()) {
+      return report == null && amount > unrefunded() ? consume(amount, all.stream()) : 0;
+    }
+    long freed = consume(left, all.stream());
+    for (ProviderRefund other : ambiguous().filter(not(parts.get()::contains)).toList()) {
+      freed += other.match().amount();
+      other.match().setAmount(0);
+    }
+    return share(freed, amount, parts.get());
+  }
+
+  private Stream<ProviderRefund> ambiguous() {
+    return payment
+        .refunds()
+        .filter(refund -> refund.isReported() && refund.match().amount() > 0)
+        .filter(refund -> refund.attempts().origin() == RefundRetryState.Origin.UNCONFIRMED);
   }
 
   /** Returns the unrequested refunds that were reported after the first unidentified one. */
@@ -118,10 +134,10 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
             payment.refunds().filter(refund -> refund.is(State.SENT) && !refund.isManual()));
   }
 
-  private long consumeTogether(long amount, List<ProviderRefund> parts, List<ProviderRefund> old) {
-    long rest = consume(ProviderPayment.sum(old.stream()), old.stream());
-    long own = Math.min(amount, rest);
-    rest -= own;
+  /** Divides what was consumed among a report and the other parts, and returns the report's. */
+  private long share(long consumed, long amount, List<ProviderRefund> parts) {
+    long own = Math.min(amount, consumed);
+    long rest = consumed - own;
     for (ProviderRefund part : parts) {
       long used = Math.min(rest, part.amount() - part.match().amount());
       part.match().setAmount(part.match().amount() + used);
