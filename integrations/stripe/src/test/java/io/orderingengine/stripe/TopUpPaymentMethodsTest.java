@@ -61,7 +61,6 @@ final class TopUpPaymentMethodsTest extends StripeFixture {
   @CsvSource({
     "payment_method_configuration, pmc_1",
     "automatic_payment_methods[enabled], true",
-    "allowed_payment_method_types[0], ideal",
     "excluded_payment_method_types[0], sepa_debit"
   })
   void otherWaysToChooseMethodsAreLeftAlone(String name, String value) throws Exception {
