@@ -198,10 +198,11 @@ class SearchBurstTest {
   @Test
   void commandsDoNotWaitForQueriesWhileThePoolIsExhausted() throws SQLException {
     shop = new MugShopFixture(store().build());
+    MugShopFixture restarted = shop.withEmptyRowCache(); // its first command also reserves ids
     borrow(POOL_SIZE - 2);
     startSlow(5, () -> shop.engine.catalog().search(MUGS));
     startSlow(5, () -> shop.engine.users().find(shop.user));
-    shop = shop.withEmptyRowCache(); // its first command also reserves ids
+    shop = restarted;
 
     assertThat(start(this::replaceAndPay)).succeedsWithin(LIMIT);
   }

@@ -344,7 +344,9 @@ class IndexUsageTest {
     @Override
     public void seen(String sql, List<StatementRecorder.RecordedParameter> arguments)
         throws SQLException {
-      if (!sql.contains(prefix)) {
+      // MySQL's EXPLAIN evaluates the marker's guard, which fails once the commit has run.
+      if (!sql.contains(prefix)
+          || sql.startsWith("UPDATE " + prefix + "commit_marker AS t FORCE")) {
         return;
       }
       // H2 cannot explain a CALL, but plans its subqueries as in a SELECT.

@@ -94,7 +94,9 @@ final class JoinedTransactionRace implements AutoCloseable {
       plenty = all.get(0);
       scarce = all.subList(1, 3);
     }
-    execute("CREATE TABLE " + receipt() + " (id BIGINT PRIMARY KEY, order_id BIGINT NOT NULL)");
+    if (inTransactions) {
+      execute("CREATE TABLE " + receipt() + " (id BIGINT PRIMARY KEY, order_id BIGINT NOT NULL)");
+    }
   }
 
   private static UserId user(OrderingEngine engine, long balance) {
@@ -221,7 +223,9 @@ final class JoinedTransactionRace implements AutoCloseable {
         .allSatisfy(outcome -> assertThat(outcome).singleElement().matches(Outcome::isAccepted));
     assertThat(rejected.get()).as("rejected as out of stock").isPositive();
     assertThat(rolledBack.get() > 0).as("rolled back").isEqualTo(inTransactions);
-    assertThat(storedReceipts()).as("stored receipts").isEqualTo(receipts);
+    if (inTransactions) {
+      assertThat(storedReceipts()).as("stored receipts").isEqualTo(receipts);
+    }
     try (OrderingStore verificationStore = tables.open()) {
       assertThat(verificationStore.queries().chunk(Table.ORDERS, 0, 10_000))
           .as("stored orders")
@@ -233,7 +237,7 @@ final class JoinedTransactionRace implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
-    execute("DROP TABLE " + receipt());
+    execute("DROP TABLE IF EXISTS " + receipt());
   }
 
   private Map<Long, OrderId> storedReceipts() throws SQLException {
