@@ -51,7 +51,9 @@ final class FormSafetyTest extends StorefrontFixture {
     Map<String, String> headers = Map.of("Origin", "https://shop.example", header, value);
     Map<String, String> form = withToken(Map.of("option", plate.toString()));
 
-    assertThat(browser.postOnly("/store/cart/items", form, headers).text()).contains("Plate");
+    browser.postOnly("/store/cart/items", form, headers); // may redirect to the proxy's host
+
+    assertThat(browser.get("/store/cart").text()).contains("Plate");
   }
 
   @ParameterizedTest
