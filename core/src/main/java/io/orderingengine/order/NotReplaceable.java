@@ -4,8 +4,8 @@ import io.orderingengine.value.Rejection;
 
 /**
  * The order that the cart {@linkplain Checkout#replacing replaces} is paid, was accepted unpaid,
- * has shipped, or has received money from a provider. In the last case it can still await the rest
- * of its payment.
+ * has shipped, or has received a payment that was not corrected to zero. In the last case it can
+ * still await the rest of its payment.
  *
  * @param orderId the order that stays in force
  * @param state the order's state

@@ -5,10 +5,10 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The same payment event was already recorded with a different amount.
+ * The same payment event or {@link Transfer} was already recorded with a different amount.
  *
  * @param event the event that was rejected
- * @param recordedAmount the amount in the ledger
+ * @param recordedAmount the amount in the ledger; for a transfer, after its corrections
  */
 public record ConflictingPaymentEvent(PaymentEvent event, Money recordedAmount)
     implements Rejection {
@@ -31,6 +31,11 @@ public record ConflictingPaymentEvent(PaymentEvent event, Money recordedAmount)
 
   @Override
   public String message() {
+    if (event.type() == PaymentEvent.Type.RECEIVED) {
+      return ("Transfer '%s' has the amount %s, not %s; to change it, correct it to zero and call"
+              + " recordTransfer, or record further money under another reference.")
+          .formatted(event.paymentId(), recordedAmount, event.amount());
+    }
     return "Event '%s' of payment '%s' was recorded with the amount %s, not %s."
         .formatted(event.id(), event.paymentId(), recordedAmount, event.amount());
   }

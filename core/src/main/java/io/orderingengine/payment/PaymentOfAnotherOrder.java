@@ -5,7 +5,7 @@ import io.orderingengine.support.Truncate;
 import io.orderingengine.value.Rejection;
 
 /**
- * The provider payment was already recorded for another order.
+ * The payment was already recorded for another order.
  *
  * @param paymentId the provider's id of the payment
  * @param orderId the order that the payment belongs to

@@ -3,11 +3,9 @@ package io.orderingengine.payment;
 import io.orderingengine.support.Truncate;
 
 /**
- * Thrown by a {@link RefundHandler} for a payment that its provider does not have, such as a bank
- * transfer in a shop whose handler refunds cards. The refund {@linkplain
- * PendingRefund.Status#NEEDS_OPERATOR needs an operator} at once, and the order's other refunds are
- * still sent. For a {@code manual-} payment, that is no failure, and is not logged; see {@link
- * PendingRefund#awaitsTransfer}.
+ * Thrown by a {@link RefundHandler} for a payment that its provider does not have, such as one of
+ * an earlier provider. The refund {@linkplain PendingRefund.Status#NEEDS_OPERATOR needs an
+ * operator} at once, and the order's other refunds are still sent.
  */
 public final class UnknownPaymentException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;

@@ -176,6 +176,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class BankTransfers extends BankTransferContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class WrongTransfers extends WrongTransferContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class PaymentCorrection extends PaymentCorrectionContract {
     @Override
     protected StoreFixture newFixture() {

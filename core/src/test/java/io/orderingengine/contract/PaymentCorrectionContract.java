@@ -2,7 +2,6 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.TestMaintenance;
@@ -22,12 +21,9 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
-import io.orderingengine.payment.RefundHandler;
-import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.Totals;
-import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
@@ -302,7 +298,7 @@ public abstract class PaymentCorrectionContract extends StoreContract {
   @Test
   void duplicateThatWasRefundedDoesNotKeepTheOrderPaid() {
     receive(engine, id, TRANSFER, 2_800);
-    receive(engine, id, "pi_1", 2_800);
+    receive(engine, id, "manual-duplicate", 2_800);
     engine
         .payments()
         .recordManualRefund(engine.payments().pendingRefunds(id).get(0).id())
@@ -326,52 +322,5 @@ public abstract class PaymentCorrectionContract extends StoreContract {
 
     assertDay(0, 1, 2_800, 0);
     assertThat(totals(0).recovered().total()).isEqualTo(Money.ZERO);
-  }
-
-  @Test
-  void refundOfATransferIsNoFailureUnlessAnAttemptMayHaveGoneThrough() {
-    receive(engine, id, TRANSFER, 2_900);
-    assertThat(engine.payments().pendingRefunds(id)).allMatch(PendingRefund::awaitsTransfer);
-    RefundHandler cards =
-        request -> {
-          throw new UnknownPaymentException(request.paymentId());
-        };
-    try (var sending =
-        OrderingEngine.builder()
-            .manualMaintenance()
-            .store(
-                new ForwardingStore(store) {
-                  @Override
-                  public void close() {}
-                })
-            .clock(clock)
-            .refundHandler(cards)
-            .build()) {
-      assertThat(sending.maintenance().runOnce(MaintenanceTask.REFUNDS).failures()).isEmpty();
-    }
-    PendingRefund refund = engine.reports().stuckRefunds(PageRequest.oldestFirst(9)).items().get(0);
-    assertThat(refund.awaitsTransfer()).isTrue();
-
-    engine.payments().retryRefund(refund.id()).orElseThrow();
-    RefundHandler bank =
-        request -> {
-          throw new IllegalStateException("timed out");
-        };
-    try (var sending =
-        OrderingEngine.builder()
-            .manualMaintenance()
-            .store(
-                new ForwardingStore(store) {
-                  @Override
-                  public void close() {}
-                })
-            .clock(clock)
-            .refundHandler(bank)
-            .build()) {
-      assertThat(sending.maintenance().runOnce(MaintenanceTask.REFUNDS).failures()).hasSize(1);
-    }
-    assertThat(engine.payments().pendingRefunds(id))
-        .singleElement()
-        .matches(pending -> !pending.awaitsTransfer());
   }
 }

@@ -210,6 +210,11 @@ sealed interface Call {
 
   record CorrectPayment(long order, String reference, long total) implements OnLedger {}
 
+  record RecordTransfer(long order, String reference, long amount) implements OnLedger {}
+
+  /** Lists the order's transfers, and looks a reference up. */
+  record FindTransfers(long order, String reference) implements OnLedger {}
+
   /** A call that configures, runs or intervenes in the sending of refunds. */
   sealed interface OnSending extends Call {}
 

@@ -194,6 +194,10 @@ final class EngineDriver {
       return format(payments.record(c), this::order);
     } else if (call instanceof Call.CorrectPayment c) {
       return format(payments.correct(c), this::order);
+    } else if (call instanceof Call.RecordTransfer c) {
+      return format(payments.transfer(c), this::order);
+    } else if (call instanceof Call.FindTransfers c) {
+      return format(payments.transfers(c));
     } else if (call instanceof Call.FindPendingRefunds) {
       return format(payments.due());
     } else if (call instanceof Call.OnRows c) {

@@ -205,6 +205,7 @@ public abstract class ModelContract {
           "sent",
           "settled",
           "tax",
+          "transfers",
           "unidentified",
           "untyped",
           "user",

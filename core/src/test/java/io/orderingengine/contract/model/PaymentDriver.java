@@ -7,6 +7,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
@@ -33,6 +34,23 @@ final class PaymentDriver {
 
   Outcome<Order> correct(Call.CorrectPayment c) {
     return engine.payments().correctPayment(id(c.order()), c.reference(), Money.of(c.total()));
+  }
+
+  Outcome<Order> transfer(Call.RecordTransfer c) {
+    return engine.payments().recordTransfer(id(c.order()), c.reference(), Money.of(c.amount()));
+  }
+
+  String transfers(Call.FindTransfers c) {
+    return ResultFormat.line(
+        "transfers",
+        engine.payments().transfers(id(c.order())).stream().map(this::text).toList(),
+        engine.payments().findTransfer(c.reference()).map(this::text).orElse(null));
+  }
+
+  private String text(Transfer transfer) {
+    long order = numbers.number(Kind.ORDER, transfer.orderId().value());
+    return ResultFormat.line(
+        "transfer", order, transfer.paymentId(), transfer.recorded(), transfer.amount());
   }
 
   Outcome<Order> receive(Call.ReceiveAmountDue c) {

@@ -206,7 +206,9 @@ final class PaymentRules {
     }
 
     if (c.type() == PaymentEvent.Type.RECEIVED) {
-      return receive(order, c.reference(), c.amount());
+      return known != null && known.corrected > 0
+          ? new TransferRules(model).repeat(known, c.amount())
+          : receive(order, c.reference(), c.amount());
     }
     var identity = new Identity(c.type(), c.id());
     boolean isUntyped = known != null && c.id().equals(known.untypedId);
@@ -249,7 +251,7 @@ final class PaymentRules {
     ModelPayment payment = model.rows.providerPayments.get(c.reference());
     if (payment == null
         || payment.order != order
-        || !c.reference().startsWith("manual-")
+        || !c.reference().startsWith(TransferRules.PREFIX)
         || c.total() > payment.received - model.reversed(payment)) {
       return ResultFormat.rejection("NOT_CORRECTABLE", order.id, c.reference());
     }
@@ -280,8 +282,14 @@ final class PaymentRules {
   }
 
   private boolean wasReallyPaid(Order order) {
-    return model.rows.providerPayments.get(order.reference).corrected == 0
-        && reallyReceived(order) >= entitled(order);
+    return (model.rows.providerPayments.get(order.reference).corrected == 0
+            && reallyReceived(order) >= entitled(order))
+        || accepted(order).stream().anyMatch(each -> bringsWholePrice(order, each));
+  }
+
+  private boolean bringsWholePrice(Order order, ModelPayment payment) {
+    return payment.received - payment.corrected >= entitled(order)
+        && held(payment) + model.reversed(payment) + model.possiblyReversed(payment) > 0;
   }
 
   /** Returns whether nothing has happened to a paid order that an unpaid one could not do. */
@@ -295,7 +303,7 @@ final class PaymentRules {
         && (order.accepted != null || !hasMovedUnits);
   }
 
-  private String receive(Order order, String reference, long reported) {
+  String receive(Order order, String reference, long reported) {
     ModelPayment known = model.rows.providerPayments.get(reference);
     long total = known == null ? reported : model.receivedAfter(known, reported);
     if (total <= (known == null ? 0 : known.received)) {

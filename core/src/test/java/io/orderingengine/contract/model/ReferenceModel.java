@@ -28,7 +28,7 @@ class ReferenceModel {
   private final UserRules userRules = new UserRules(this);
   final CouponRules couponRules = new CouponRules(this);
   private final CartRules cartRules = new CartRules(this);
-  private final PaymentRules paymentRules = new PaymentRules(this);
+  final PaymentRules paymentRules = new PaymentRules(this);
   private final RefundRules refundRules = new RefundRules(this, paymentRules);
   private final OrderRules orderRules = new OrderRules(this, refundRules, paymentRules);
   private final RefundSendingRules sendingRules = new RefundSendingRules(this, paymentRules);
@@ -144,6 +144,11 @@ class ReferenceModel {
       return paymentRules.record(c);
     } else if (call instanceof Call.CorrectPayment c) {
       return onOrder("correct", null, c.order(), null, order -> paymentRules.correct(order, c));
+    } else if (call instanceof Call.RecordTransfer c) {
+      return onOrder(
+          "record", null, c.order(), null, order -> new TransferRules(this).record(order, c));
+    } else if (call instanceof Call.FindTransfers c) {
+      return new TransferRules(this).find(c);
     } else if (call instanceof Call.Refund c) {
       return refundRules.refund(c);
     } else if (call instanceof Call.GrantRefund c) {

@@ -72,7 +72,7 @@ record ReplacementRules(
     boolean hasProviderMoney =
         old.reference != null
             || old.payments.stream()
-                .anyMatch(payment -> payment.received > 0 && !payment.isRefused);
+                .anyMatch(payment -> payment.received > payment.corrected && !payment.isRefused);
     return !hasProviderMoney
         && !model.isShipped(old)
         && (old.awaitsPayment() || (old.is("PAID") && cart.replacing().evenIfPaid()));

@@ -17,13 +17,17 @@ record TransferSequenceGenerator(Random random) {
 
     for (int step = 0; step < 30; step++) {
       long order = random.nextInt(6) == 0 ? 2 : 1;
-      String payment = "manual-" + (step / 8 + random.nextInt(2));
+      String reference = "t" + (step / 8 + random.nextInt(2));
+      String payment = TransferRules.PREFIX + reference;
       calls.add(new Call.AdvanceClock(1));
       calls.add(
-          switch (random.nextInt(13)) {
-            case 0, 1, 2 ->
+          switch (random.nextInt(17)) {
+            case 0 ->
                 new Call.RecordEvent(order, PaymentEvent.Type.RECEIVED, payment, payment, total(3));
+            case 1, 2, 8, 9 -> new Call.RecordTransfer(order, reference, total(3));
             case 3, 4, 5, 6 -> new Call.CorrectPayment(order, payment, total(0));
+            case 10 -> new Call.CorrectPayment(order, payment + "/2", total(0));
+            case 11 -> new Call.FindTransfers(order, reference);
             case 7 ->
                 random.nextBoolean()
                     ? new Call.CorrectPayment(order, "r" + order, 0)

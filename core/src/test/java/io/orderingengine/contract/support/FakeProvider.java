@@ -48,6 +48,7 @@ public final class FakeProvider implements RefundHandler {
   public volatile Response response = Response.ACCEPTS;
   public volatile int responsesToLose;
   public volatile boolean supportsListing = true;
+  public volatile boolean sendsTransfers;
 
   /** Whether a refund's event has the idempotency key of its request. */
   public volatile boolean echoesKeys;
@@ -169,6 +170,11 @@ public final class FakeProvider implements RefundHandler {
       throw outage();
     }
     return Optional.of(events.stream().filter(each -> each.paymentId().equals(paymentId)).toList());
+  }
+
+  @Override
+  public boolean sendsTransfers() {
+    return sendsTransfers;
   }
 
   @Override

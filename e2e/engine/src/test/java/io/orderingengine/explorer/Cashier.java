@@ -2,7 +2,6 @@ package io.orderingengine.explorer;
 
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.order.Order;
-import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.value.Money;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.function.BooleanSupplier;
  * credit and back.
  */
 record Cashier(SmallShop shop) {
-  static final String MISTYPED = "manual-mistyped";
+  static final String MISTYPED = "mistyped";
 
   /** Bounds the wait for a refund to need an operator, and keeps the wait below an hour. */
   private static final int MAX_ROUNDS = 4;
@@ -49,26 +48,38 @@ record Cashier(SmallShop shop) {
     invoice.collected += shop.pointsSpent() - points;
   }
 
-  void type(String transfer, long amount) {
-    shop.payments.record(shop.id, PaymentEvent.received(transfer, Money.of(amount))).orElseThrow();
+  void type(String reference, long amount) {
+    shop.mustAccept(
+        shop.payments.recordTransfer(shop.id, reference, Money.of(amount)), "a transfer is a fact");
   }
 
-  /** Records a transfer that never came, and corrects it. */
+  /** Records a transfer that never came, then another amount in its place, and corrects both. */
   void mistypeAndCorrect(boolean isNextDay) {
-    String transfer = "manual-" + shop.newId();
+    String reference = shop.newId();
     Order before = shop.order();
     List<Long> money = List.of(due(), shop.pointsSpent(), shop.owed());
-    type(transfer, due() + 100);
+    long amount = due() + 100;
+    type(reference, amount);
     if (isNextDay) {
       new Shopkeeper(shop).closeDay();
+    } else {
+      correct(reference);
+      type(reference, 1);
     }
-    shop.mustAccept(
-        shop.payments.correctPayment(shop.id, transfer, Money.ZERO), "a transfer can be corrected");
+    correct(reference);
+    type(reference, amount);
     shop.require(
         before.state() == shop.order().state()
             && money.equals(List.of(due(), shop.pointsSpent(), shop.owed())),
-        "a correction undoes a mistyped transfer");
+        "a correction undoes a mistyped transfer, even if that is imported again");
     shop.hasCorrection = true;
+  }
+
+  void correct(String reference) {
+    String paymentId = shop.payments.findTransfer(reference).orElseThrow().paymentId();
+    shop.mustAccept(
+        shop.payments.correctPayment(shop.id, paymentId, Money.ZERO),
+        "a transfer can be corrected");
   }
 
   void writeOff() {

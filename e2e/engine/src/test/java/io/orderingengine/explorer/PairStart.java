@@ -11,6 +11,7 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.value.Money;
 import java.time.Instant;
@@ -33,6 +34,7 @@ final class PairStart {
                   Path.of(Cart.CARD_ONLY, PAY_BY_CARD, DISPUTE_ALL),
                   Path.of(Cart.CARD_ONLY, PAY_BY_CARD, REFUND_SOME),
                   Path.of(Cart.TAX_INCLUDED, ShopAction.MISTYPE_TRANSFER),
+                  Path.of(Cart.CARD_ONLY, ShopAction.MISTYPE_TRANSFER, ShopAction.CORRECT_TRANSFER),
                   Path.of(Cart.CARD_ONLY, ShopAction.MISTYPE_HALF_TRANSFER, ShopAction.NEXT_DAY)))
           .<Record>flatMap(List::stream)
           .toList();
@@ -161,9 +163,14 @@ final class PairStart {
   }
 
   private static void correctOrPay(SmallShop shop) {
-    if (shop.payments.correctPayment(shop.id, Cashier.MISTYPED, Money.of(100)).isAccepted()) {
-      attempt(shop.payments.correctPayment(shop.id, Cashier.MISTYPED, Money.ZERO));
-      new Cashier(shop).type("manual-real", shop.bill.total());
+    for (Transfer wrong : shop.payments.transfers(shop.id)) {
+      attempt(shop.payments.findTransfer(Cashier.MISTYPED));
+      attempt(shop.payments.correctPayment(shop.id, wrong.paymentId(), Money.of(100)));
+      attempt(shop.payments.correctPayment(shop.id, wrong.paymentId(), Money.ZERO));
+      for (String reference : List.of(Cashier.MISTYPED, "real")) {
+        attempt(shop.payments.recordTransfer(shop.id, reference, Money.of(shop.bill.total() + 1)));
+      }
+      attempt(shop.payments.recordTransfer(shop.id, Cashier.MISTYPED, Money.of(7)));
     }
   }
 

@@ -86,6 +86,7 @@ enum ShopAction {
   MISTYPE_AND_CORRECT_NEXT_DAY,
   MISTYPE_TRANSFER,
   MISTYPE_HALF_TRANSFER,
+  CORRECT_TRANSFER,
   CREDIT_PENDING_REFUND,
   CREDIT_TO_CARD,
   SOME_CREDIT_TO_CARD,
@@ -163,7 +164,7 @@ enum ShopAction {
       case MISTYPE_AND_CORRECT, MISTYPE_AND_CORRECT_NEXT_DAY ->
           shop.provider.unrecorded.isEmpty() && !hasSettledChargeback(shop);
       // These only begin a sweep, because no rule holds while the engine has a wrong fact.
-      case MISTYPE_TRANSFER, MISTYPE_HALF_TRANSFER -> false;
+      case MISTYPE_TRANSFER, MISTYPE_HALF_TRANSFER, CORRECT_TRANSFER -> false;
       case CREDIT_TO_CARD -> shop.bill.credit > 0;
       case SOME_CREDIT_TO_CARD -> shop.bill.credit > KEPT_CREDIT;
       case CONFIRM_REFUND_NOT_MADE -> provider.hasTimedOut && shop.owed() > 0;
@@ -247,6 +248,7 @@ enum ShopAction {
           new Cashier(shop).mistypeAndCorrect(this == MISTYPE_AND_CORRECT_NEXT_DAY);
       case MISTYPE_TRANSFER -> new Cashier(shop).type(Cashier.MISTYPED, shop.bill.total());
       case MISTYPE_HALF_TRANSFER -> new Cashier(shop).type(Cashier.MISTYPED, Cart.UNIT_PRICE);
+      case CORRECT_TRANSFER -> new Cashier(shop).correct(Cashier.MISTYPED);
       case CREDIT_PENDING_REFUND -> new Cashier(shop).creditRefund();
       case CREDIT_TO_CARD -> new Cashier(shop).refundCredit(0);
       case SOME_CREDIT_TO_CARD -> new Cashier(shop).refundCredit(KEPT_CREDIT);

@@ -206,6 +206,7 @@ final class JacksonModulesTest {
           Map.of(
               "refundedAmount", engine.orders().find(id).orElseThrow(),
               "alreadyReturned", refund,
+              "awaitsTransfer", engine.payments().pendingRefunds(id).get(0),
               "isManual", engine.payments().history(id).get(0));
       for (Mapper mapper : WITH_FOUND_MODULES) {
         for (Map.Entry<String, Object> each : values.entrySet()) {

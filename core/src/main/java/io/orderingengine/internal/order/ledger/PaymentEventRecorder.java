@@ -18,11 +18,26 @@ public record PaymentEventRecorder(PaymentLedger ledger) {
   public @Nullable Rejection record(PaymentEvent event) {
     ProviderPayment payment = ledger.payment(event.paymentId());
     return switch (event.type()) {
-      case RECEIVED -> received(event);
+      case RECEIVED -> payment.corrected() > 0 ? recordOnce(event) : received(event);
       case REFUNDED, REFUND_FAILED -> refunded(payment, event);
       case REVERSED -> reversed(payment, event);
       case REINSTATED -> reinstated(payment, event);
     };
+  }
+
+  /**
+   * Records a receipt that is no running total. A known payment accepts only a repeat of its
+   * recorded or its current amount, because any other amount would be ignored or count in part.
+   */
+  public @Nullable Rejection recordOnce(PaymentEvent receipt) {
+    ProviderPayment known = ledger.payment(receipt.paymentId());
+    if (known.received() == 0) {
+      return received(receipt);
+    }
+    long amount = receipt.amount().amount();
+    return amount == known.received() || amount == known.standing()
+        ? null
+        : new ConflictingPaymentEvent(receipt, Money.of(known.standing()));
   }
 
   private @Nullable Rejection received(PaymentEvent event) {

@@ -32,9 +32,11 @@ import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderLine;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.RefundLine;
+import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Amounts;
 import io.orderingengine.report.BalanceTotals;
@@ -92,6 +94,7 @@ public final class JacksonMixIns {
           entry(BalanceTotals.class, BalanceTotalsMixIn.class),
           entry(JournalLine.class, JournalLineMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
+          entry(PendingRefund.class, PendingRefundMixIn.class),
           entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
 
   /** The starter's modules omit this mix-in: their rejections have no code and no message. */
@@ -215,6 +218,20 @@ public final class JacksonMixIns {
         PaymentEvent event,
         Instant recordedAt,
         @JsonSetter(nulls = Nulls.AS_EMPTY) boolean isManual) {}
+  }
+
+  /** Defaults {@code awaitsTransfer} to false, because JSON from earlier versions lacks it. */
+  private abstract static class PendingRefundMixIn {
+    PendingRefundMixIn(
+        long id,
+        OrderId orderId,
+        String paymentId,
+        Money amount,
+        RepaymentReason reason,
+        Instant createdAt,
+        PendingRefund.Status status,
+        @Nullable String lastError,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) boolean awaitsTransfer) {}
   }
 
   /**

@@ -1,0 +1,66 @@
+package io.orderingengine.internal.order.mapper;
+
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.Transfer;
+import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads transfers. A payment id stays with its order forever, so that a repeated import cannot pay
+ * that order again. Each further use of a bank's reference therefore gets an id with a number.
+ */
+public final class Transfers {
+  public static final OrderSelection SELECTION = OrderSelection.of(OrderParts.LEDGER);
+
+  private Transfers() {}
+
+  /** Returns the payment id of a reference that has had this many earlier uses. */
+  public static String paymentId(String reference, int earlierUses) {
+    String id = Transfer.paymentIdOf(reference);
+    return earlierUses == 0 ? id : id + "/" + (earlierUses + 1);
+  }
+
+  /** Returns the uses of a reference, oldest first. Only the last one can have money. */
+  public static List<Transfer> uses(String reference, StoreQueries queries) {
+    List<Transfer> uses = new ArrayList<>();
+    Optional<Transfer> next;
+    do {
+      next = find(paymentId(reference, uses.size()), queries);
+      next.ifPresent(uses::add);
+    } while (next.isPresent() && !next.get().amount().isPositive());
+    return uses;
+  }
+
+  private static Optional<Transfer> find(String paymentId, StoreQueries queries) {
+    OutsidePaymentRow row = queries.find(Table.OUTSIDE_PAYMENTS.key(paymentId));
+    LoadedOrder order = row == null ? null : OrderLoader.load(row.orderId(), SELECTION, queries);
+    return order == null
+        ? Optional.empty()
+        : of(order).stream().filter(each -> each.paymentId().equals(paymentId)).findAny();
+  }
+
+  /** Returns an order's transfers, oldest first. */
+  public static List<Transfer> of(LoadedOrder order) {
+    var ledger = new LedgerPersistence(order.rows(), StoredLedger.of(order), null).ledger();
+    return of(OrderId.of(order.id()), ledger);
+  }
+
+  public static List<Transfer> of(OrderId orderId, PaymentLedger ledger) {
+    return ledger.payments().stream()
+        .filter(payment -> payment.isTransfer() && payment.received() > 0)
+        .map(
+            payment ->
+                new Transfer(
+                    orderId,
+                    payment.id(),
+                    Money.of(payment.received()),
+                    Money.of(payment.standing())))
+        .toList();
+  }
+}
