@@ -13,6 +13,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
@@ -172,10 +173,10 @@ final class AmountsDuePageTest {
     OrderId wrong = orders.place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow().id();
     OrderId right = orders.place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow().id();
     Money amount = PRICE;
-    receive(wrong, "manual-SEPA-7", 1_000);
+    payments.recordTransfer(wrong, "SEPA-7", amount).orElseThrow();
     assertThat(
             payments
-                .record(right, PaymentEvent.received("manual-SEPA-7", amount))
+                .recordTransfer(right, "SEPA-7", amount)
                 .rejection()
                 .orElseThrow()
                 .message())
@@ -185,9 +186,9 @@ final class AmountsDuePageTest {
       // tag::correction[]
       payments
           .withReason("belongs to order " + right)
-          .correctPayment(wrong, "manual-SEPA-7", Money.ZERO)
+          .correctPayment(wrong, Transfer.paymentIdOf("SEPA-7"), Money.ZERO)
           .orElseThrow();
-      payments.record(right, PaymentEvent.received("manual-SEPA-7/2", amount)).orElseThrow();
+      payments.recordTransfer(right, "SEPA-7", amount).orElseThrow();
       // end::correction[]
     }
 
