@@ -5,7 +5,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The same payment event or {@link Transfer} was already recorded with a different amount.
+ * The same payment event or transfer was already recorded with a different amount.
  *
  * @param event the event that was rejected
  * @param recordedAmount the amount in the ledger; for a transfer, after its corrections
