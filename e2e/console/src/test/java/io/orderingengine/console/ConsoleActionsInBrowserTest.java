@@ -230,7 +230,7 @@ final class ConsoleActionsInBrowserTest {
   void excessPaymentRequiresConfirmation() throws IOException {
     Order order = engine.orders().place(cart(mug(1))).orElseThrow();
     open("act?do=confirm&id=" + order.id());
-    visit.fill("reference", "ch_1");
+    visit.fill("bankReference", "SEPA-1");
     visit.fill("amount", "3800");
     visit.follow("Record payment");
     assertThat(visit.text()).contains("the excess of $3,762.00");

@@ -312,11 +312,11 @@ final class ConsoleIncidentResponseTest {
     find("#" + unheard.id());
     awaitText("Awaiting payment");
     click("Record payment");
-    visit.fill("reference", "ch_5");
+    visit.fill("bankReference", "SEPA-5");
     confirm("Record payment", "Recorded a payment");
     assertThat(engine.orders().find(unheard.id()).orElseThrow().status())
         .isEqualTo(OrderStatus.PAID);
-    endIncident("a payment that the shop never heard of");
+    endIncident("a transfer is on the bank statement");
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.orderingengine.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.orderingengine.OrderingEngine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -171,6 +173,17 @@ final class ConsoleVisit implements AutoCloseable {
                 "Page.captureScreenshot", Map.of("captureBeyondViewport", true, "clip", clip))
             .get("data");
     Files.write(Path.of("target", name + ".png"), Base64.getDecoder().decode("" + picture));
+  }
+
+  /** Saves pictures of the page on a phone and on a desktop, and asserts that it fits both. */
+  void assertFitsBothWidths(String name) throws IOException {
+    for (int width : List.of(375, 1_280)) {
+      emulateScreen(width, "light");
+      screenshotOfPage(name + "-" + width);
+      assertThat(evaluate("document.documentElement.scrollWidth <= " + width))
+          .as("%s fits %s px", name, width)
+          .isTrue();
+    }
   }
 
   /** Saves a screenshot in {@code target} for manual review. */

@@ -180,12 +180,12 @@ final class OrderPageInBrowserTest {
       open("act?do=refund&id=" + id, "[name=amount]");
       visit.fill("amount", "5");
       visit.press("Review refund");
-      visit.awaitText("$5.00 through the provider");
+      visit.awaitText("$5.00 to the original payments");
       WebElement amount = visit.fill("amount", "50");
       assertThat(visit.find(".effect").getAttribute("class").contains("is-outdated"))
           .isEqualTo(hasJavaScript);
       amount.sendKeys(Keys.ENTER);
-      visit.awaitText("$50.00 through the provider");
+      visit.awaitText("$50.00 to the original payments");
       assertThat(engine.orders().find(id).orElseThrow().refundedAmount()).isEqualTo(Money.ZERO);
 
       visit.click("button.primary");

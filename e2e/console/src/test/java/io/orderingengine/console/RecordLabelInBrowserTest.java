@@ -84,13 +84,7 @@ final class RecordLabelInBrowserTest {
   }
 
   private void assertFitsBothWidths(String name) throws IOException {
-    for (int width : List.of(375, 1_280)) {
-      visit.emulateScreen(width, "light");
-      visit.screenshotOfPage("label-" + name + "-" + width);
-      assertThat(visit.evaluate("document.documentElement.scrollWidth <= " + width))
-          .as("%s fits %s px", name, width)
-          .isTrue();
-    }
+    visit.assertFitsBothWidths("label-" + name);
   }
 
   @Test
@@ -111,54 +105,6 @@ final class RecordLabelInBrowserTest {
 
     assertThat(List.of(stateOf(alone), stateOf(withShirt)))
         .containsExactly(OrderState.REFUNDED, OrderState.SHIPPED);
-  }
-
-  @Test
-  void transferMovesToTheRightOrder() throws IOException {
-    engine.catalog().adjustStock(lp, 10).orElseThrow();
-    OrderId wrong = place(cart);
-    OrderId right = place(cart);
-    recordTransfer(wrong);
-
-    visit.follow("Reverse payment");
-    visit.fill("note", "belongs to order " + right);
-    visit.follow("Reverse payment");
-    assertFitsBothWidths("take-back");
-    visit.follow("Reverse payment");
-    assertFitsBothWidths("taken-back");
-    recordTransfer(right);
-    visit.follow("Record payment");
-
-    assertThat(List.of(stateOf(wrong), stateOf(right)))
-        .containsExactly(OrderState.PAYMENT_REVERSED, OrderState.AWAITING_SHIPMENT);
-  }
-
-  @Test
-  void mistypedTransferIsCorrectedAndAnotherIsRefunded() throws IOException {
-    engine.catalog().adjustStock(lp, 10).orElseThrow();
-    OrderId wrong = place(cart);
-    OrderId overpaid = place(cart);
-    engine
-        .payments()
-        .record(overpaid, PaymentEvent.received("manual-8", Money.of(52_70)))
-        .orElseThrow();
-    visit.open("/ordering-engine/act?do=confirm&id=" + wrong);
-    visit.fill("bankReference", "SEPA-7");
-    assertFitsBothWidths("record-transfer");
-    visit.follow("Record payment");
-
-    visit.follow("Correct payment");
-    visit.fill("total", "0");
-    visit.fill("note", "belongs to another order");
-    visit.follow("Correct payment");
-    assertFitsBothWidths("correct");
-    visit.follow("Correct payment");
-    assertFitsBothWidths("corrected");
-    visit.open("/ordering-engine/repayments");
-    visit.awaitText("Transfer $19.80 to the customer");
-    assertFitsBothWidths("transfers");
-
-    assertThat(stateOf(wrong)).isEqualTo(OrderState.AWAITING_PAYMENT);
   }
 
   @ParameterizedTest
@@ -199,12 +145,6 @@ final class RecordLabelInBrowserTest {
     assertThat(orders)
         .map(id -> engine.orders().shipments(id).get(0).reference())
         .containsExactly("1Z-1", "1Z-2", "1Z-3");
-  }
-
-  private void recordTransfer(OrderId order) {
-    visit.open("/ordering-engine/act?do=confirm&id=" + order);
-    visit.fill("reference", "SEPA-7");
-    visit.follow("Record payment");
   }
 
   @Test

@@ -126,10 +126,10 @@ final class RefundFormInBrowserTest {
 
     visit.awaitText("$24.13");
     assertThat(refunded(order)).isZero();
-    assertThat(button()).isEqualTo("Refund: $24.13 through the provider");
+    assertThat(button()).isEqualTo("Refund: $24.13 to the original payments");
 
     visit.fill("reduction-" + item, "0").sendKeys(Keys.ENTER);
-    visit.awaitText("Refund: $12.07 through the provider");
+    visit.awaitText("Refund: $12.07 to the original payments");
     assertThat(refunded(order)).isZero();
 
     visit.click("button.primary");
@@ -148,7 +148,7 @@ final class RefundFormInBrowserTest {
     assertThat(button()).isEqualTo("Review refund");
     submit();
 
-    assertThat(button()).isEqualTo("Refund: $17.02 through the provider");
+    assertThat(button()).isEqualTo("Refund: $17.02 to the original payments");
     assertThat(refunded(order)).isZero();
   }
 
@@ -170,7 +170,7 @@ final class RefundFormInBrowserTest {
   void cancellationNamesTheChosenDestination() {
     Order order = teas(1);
     open("cancel", order);
-    assertThat(button()).isEqualTo("Cancel order: $29.09 through the provider");
+    assertThat(button()).isEqualTo("Cancel order: $29.09 to the original payments");
 
     new Select(visit.find("[name=refundTo]")).selectByValue("credit");
     submit();

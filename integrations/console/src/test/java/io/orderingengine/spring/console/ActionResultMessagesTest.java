@@ -101,33 +101,6 @@ final class ActionResultMessagesTest {
   }
 
   @Test
-  void messageSaysNothingChangedWhenPaymentIsReenteredWithSmallerAmount() throws Exception {
-    Order order = shop.engine.orders().place(cart).orElseThrow();
-    shop.submitForm(
-        shop.submitForm(form("confirm", order.id()), "reference", "bank", "amount", "20"));
-
-    String page = shop.submitForm(form("confirm", order.id()), "reference", "bank", "amount", "18");
-    String result = page.contains("Review the details") ? shop.submitForm(page) : page;
-
-    assertThat(textOf(result))
-        .doesNotContain("saved", "Recorded a payment")
-        .contains("changed nothing: the reference is already recorded with $20.00")
-        .contains("|Amount due|$18.00|");
-  }
-
-  @Test
-  void warningIsShownWhenPaymentIsReenteredWithLargerAmount() throws Exception {
-    Order order = shop.engine.orders().place(cart).orElseThrow();
-    shop.submitForm(
-        shop.submitForm(form("confirm", order.id()), "reference", "bank", "amount", "18"));
-
-    assertThat(
-            textOf(
-                shop.submitForm(form("confirm", order.id()), "reference", "bank", "amount", "20")))
-        .contains("the amount replaces that total", "This records $2.00");
-  }
-
-  @Test
   void enteredStockIncludesReservedUnits() throws Exception {
     Stream.generate(this::paid).limit(4).forEach(order -> {});
 

@@ -83,7 +83,7 @@ final class CardShopTest {
   @Test
   void cancellationFormNamesOneDestination() {
     assertThat(shop.loadedPage("act?do=cancel&id=" + order.id()))
-        .contains("$37.90 through the provider")
+        .contains("$37.90 to the original payments")
         .doesNotContain("to the balance");
   }
 

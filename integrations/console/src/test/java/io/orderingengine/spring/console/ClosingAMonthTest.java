@@ -185,11 +185,7 @@ final class ClosingAMonthTest {
         .contains("reports?first=2026-03-01&amp;last=2026-03-31\">Last month");
     assertThat(shop.text("reports"))
         .contains(
-            "Export totals",
-            "Export journal",
-            "Export provider payments",
-            "Export tax",
-            "|Tax rate|Tax|")
+            "Export totals", "Export journal", "Export payments", "Export tax", "|Tax rate|Tax|")
         .doesNotContain("Export CSV", "Charges collected");
   }
 

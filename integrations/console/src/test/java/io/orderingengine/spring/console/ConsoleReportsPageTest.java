@@ -43,9 +43,9 @@ final class ConsoleReportsPageTest {
     String page = shop.page("reports" + PERIOD);
     assertThat(ConsoleFixture.textOf(page))
         .contains(
-            "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks|$5.00|Recovered|$0.00|Net sales incl. tax|$63.00|",
+            "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks and corrections|$5.00|Recovered|$0.00|Net sales incl. tax|$63.00|",
             "|Balance|Providers|Sales|$38.00|$40.00|",
-            "|Chargebacks|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales incl. tax|$28.00|$35.00|",
+            "|Chargebacks and corrections|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales incl. tax|$28.00|$35.00|",
             "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|2026-03-03|0|",
             "|2026-03-02|1|$38.00|",
             "Asia/Seoul");
@@ -87,7 +87,7 @@ final class ConsoleReportsPageTest {
         .containsExactly(
             (char) 0xFEFF
                 + "Date (Asia/Seoul),Paid orders,Sales,Sales (Balance),Sales (Providers),Discounts,Fees,"
-                + "Refunds,Refunds (Balance),Refunds (Providers),Chargebacks,"
+                + "Refunds,Refunds (Balance),Refunds (Providers),Chargebacks and corrections,"
                 + "Recovered,Recovered (Balance),Recovered (Providers),"
                 + "Net sales,Net sales (Balance),Net sales (Providers),Waived,"
                 + "Charges collected,Charges refunded,Not allocated to items,"

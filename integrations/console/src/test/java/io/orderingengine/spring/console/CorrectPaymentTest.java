@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the path of a bank transfer: recording it, correcting it and refunding it. */
 final class CorrectPaymentTest {
@@ -82,7 +83,7 @@ final class CorrectPaymentTest {
             "from $28.00 to $0.00", "await payment again, with $28.00 due", "New payment deadline");
     assertThat(done)
         .contains("corrected to $0.00", "|Payment corrected|-$28.00|", "unpaid again", "mistyped")
-        .doesNotContain("Correct payment", "Reverse payment", "Charge");
+        .doesNotContain("Correct payment", "Charge");
     assertThat(store.queries().chunk(Table.EVENTS, 0, 99))
         .map(EventRow::type)
         .containsSubsequence(EventType.ORDER_PAID, EventType.ORDER_REOPENED, EventType.ORDER_PAID);
@@ -124,7 +125,8 @@ final class CorrectPaymentTest {
     assertThat(done).contains("|Payment corrected|-$2,772.00|");
     assertThat(shop.engine.payments().pendingRefunds(wrong.id())).isEmpty();
     assertThat(shop.find(wrong).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
-    assertThat(ExportedTable.of(shop, "orders.csv").column("Chargebacks")).containsExactly("0.00");
+    assertThat(ExportedTable.of(shop, "orders.csv").column("Chargebacks and corrections"))
+        .containsExactly("0.00");
     assertThat(shop.page("journal.csv")).contains("Payment corrected").doesNotContain("Chargeback");
     assertThat(shop.page("payments.csv")).doesNotContain("Charge");
   }
@@ -204,55 +206,26 @@ final class CorrectPaymentTest {
     record(wrong, "bankReference", "SEPA-7", "amount", "28");
 
     assertThat(record(right, "bankReference", "SEPA-7", "amount", "28"))
-        .contains("choose Correct payment on that order")
-        .doesNotContain("Reverse payment");
+        .contains("choose Correct payment on that order");
     correct("0");
     record(right, "bankReference", "SEPA-7", "amount", "28");
 
     assertThat(shop.find(right).payment().reference()).isEqualTo("manual-SEPA-7/2");
-    assertThat(record(wrong, "bankReference", "SEPA-8", "reference", "pi_1", "amount", "28"))
-        .contains("Enter either");
     assertThat(shop.find(wrong).state()).isEqualTo(OrderState.AWAITING_PAYMENT);
   }
 
-  @Test
-  void providersIdOnTheWrongOrderLeadsToAnActionThatTheOrderOffers() throws Exception {
-    Order right = orders.place(cart).orElseThrow();
-    record(wrong, "reference", "pi_1", "amount", "28");
-
-    assertThat(record(right, "reference", "pi_1", "amount", "28"))
-        .contains("cancel that order")
-        .doesNotContain("Reverse payment", "Correct payment");
-    orders.ship(wrong.id()).orElseThrow();
-    assertThat(record(right, "reference", "pi_1", "amount", "28"))
-        .contains("already identifies")
-        .doesNotContain("cancel that order", "Reverse payment", "Correct payment");
-  }
-
   @ParameterizedTest
-  @CsvSource({
-    "confirm, manual-7, correct-payment",
-    "take-back-payment, manual-7, correct-payment",
-    "confirm, SEPA-7, take-back-payment"
-  })
-  void correctionIsHiddenWithTheActionThatItUndoes(String hidden, String reference, String code)
-      throws Exception {
-    record(wrong, "reference", reference, "amount", "28");
+  @ValueSource(strings = {"confirm", "correct-payment"})
+  void correctionIsHiddenByItselfOrWithTheActionThatItUndoes(String hidden) throws Exception {
+    receive("manual-7", 28_00);
     Order paid = shop.find(wrong);
     ConsoleFixture limited =
         ConsoleFixture.withRules(
             store, new ActionRules(Money.ZERO, null, Set.of(hidden), List.of()));
-    String review =
-        shop.review(
-            shop.loadedPage("act?do=%s&id=%s".formatted(code, wrong.id())),
-            "total",
-            "0",
-            "note",
-            "x");
+    String review = review("0");
 
-    assertThat(shop.orderPage(wrong.id())).contains("do=" + code);
-    assertThat(limited.orderPage(wrong.id()))
-        .doesNotContain("correct-payment", "take-back-payment");
+    assertThat(shop.orderPage(wrong.id())).contains("do=correct-payment");
+    assertThat(limited.orderPage(wrong.id())).doesNotContain("correct-payment");
     assertThat(limited.send(ConsoleFixture.form(review, "total", "0")).getStatus()).isEqualTo(400);
     assertThat(shop.find(wrong)).isEqualTo(paid);
   }

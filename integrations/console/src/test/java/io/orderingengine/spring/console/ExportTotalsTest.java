@@ -223,7 +223,7 @@ final class ExportTotalsTest {
       return Stream.of(
               "Sales",
               "Refunded",
-              "Chargebacks",
+              "Chargebacks and corrections",
               "Recovered",
               "Net sales",
               "Charges collected",

@@ -50,6 +50,13 @@ final class HiddenActionsTest {
         .withMessageContainingAll("'exchanges'", "cancel-orders", "write-off");
   }
 
+  @Test
+  void hidingTheRemovedReversalNamesTheActionToHideInstead() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> hiding(InMemoryStore.create(), "take-back-payment"))
+        .withMessageContainingAll("'take-back-payment'", "hide 'correct-payment'");
+  }
+
   private static int script(ConsoleFixture shop, String fields) throws Exception {
     return shop.send(post("/ordering-engine/act?" + fields)).getStatus();
   }

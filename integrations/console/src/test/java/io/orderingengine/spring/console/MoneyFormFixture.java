@@ -203,12 +203,6 @@ abstract class MoneyFormFixture {
         new MoneyForm("refund-orders", MoneyFormFixture::bulk),
         new MoneyForm("refund-units", MoneyFormFixture::bulk),
         new MoneyForm("refund-units", MoneyFormFixture::bulkWithDelivery),
-        new MoneyForm(
-            "take-back-payment",
-            it ->
-                on(
-                    it.shop.payByCard(
-                        it.cart.user(it.shop.customer("Bob", 0)), "manual-" + ++it.payments))),
         new MoneyForm("correct-payment", MoneyFormFixture::transfer),
         new MoneyForm("refund-items", it -> onItem(it.paid(), "unshipped-", "1")),
         new MoneyForm("refund-items", it -> onItem(it.paid(), "reduction-", "1")),
@@ -218,7 +212,7 @@ abstract class MoneyFormFixture {
         new MoneyForm("waive", it -> on(it.placed())),
         new MoneyForm("collect", it -> on(it.chargedBack())),
         new MoneyForm("write-off", it -> on(it.chargedBack())),
-        new MoneyForm("confirm", it -> on(it.placed(), "reference", "bank")),
+        new MoneyForm("confirm", it -> on(it.placed(), "bankReference", "bank")),
         new MoneyForm("returned", it -> it.pendingRefund()),
         new MoneyForm("try-again", MoneyFormFixture::failedRefund),
         new MoneyForm("credit-refund", it -> it.pendingRefund()),

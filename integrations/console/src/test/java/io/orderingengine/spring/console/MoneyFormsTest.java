@@ -93,7 +93,7 @@ final class MoneyFormsTest {
   @Test
   void paymentThatIsEditedBackToTheAmountDueNeedsANewReview() throws Exception {
     Order order = engine.orders().place(cart).orElseThrow();
-    String review = console.submitForm(open("confirm", order), "reference", "b", "amount", "5");
+    String review = console.submitForm(open("confirm", order), "bankReference", "b", "amount", "5");
     String again = console.submitForm(review, "amount", "1250");
     assertThat(console.find(order)).isEqualTo(order);
     assertThat(textOf(again)).contains("This records $1,250.00.");
@@ -138,8 +138,8 @@ final class MoneyFormsTest {
   @ParameterizedTest
   @CsvSource({
     "note, cash, 400",
-    "reference, ' ', 400",
-    "reference, bank, 303",
+    "bankReference, ' ', 400",
+    "bankReference, bank, 303",
     "key, k, 303",
     "seen, , 303"
   })

@@ -128,9 +128,9 @@ final class OpenWorkActionsTest {
   void transferRepeatedOnAnotherProcessIsReportedAsRecorded() throws Exception {
     String form =
         shop.page(linkOf(page(engine.orders().place(cart).orElseThrow()), "Record payment"));
-    shop.submitForm(form, "reference", "wire");
+    shop.submitForm(form, "bankReference", "wire");
 
-    assertThat(textOf(ConsoleFixture.inDollars(store).submitForm(form, "reference", "wire")))
+    assertThat(textOf(ConsoleFixture.inDollars(store).submitForm(form, "bankReference", "wire")))
         .contains("$76.00 is already recorded")
         .doesNotContain("further transfer");
   }

@@ -109,7 +109,7 @@ class OrderHistoryTest {
             "|Received 423 (card-1). The order is paid.|",
             "|Received 423 (card-2).|",
             "|Shipped 2 units.|",
-            "|Returned: 1 × Mug. 250 goes back through the payment provider.|",
+            "|Returned: 1 × Mug. 250 goes back to the original payments.|",
             "|The provider refunded 5 (re_0).|",
             "Connected systems have received every change.|");
   }

@@ -164,7 +164,7 @@ final class OrderPageChecks {
             + told("# was refunded directly")
             - told("The refund of # failed"),
         -line("Refunded by provider"));
-    assertThat(told("# goes back through") == 0 || line("Paid by card or transfer") > 0)
+    assertThat(told("# goes back to the original") == 0 || line("Paid by card or transfer") > 0)
         .as(name)
         .isTrue();
     assertThat(timeline.stream().filter(entry -> entry.contains("The order is paid.")).count())

@@ -55,10 +55,10 @@ final class PaymentActionsTest {
     Order order = placed();
     String form = form(order, "Record payment");
 
-    assertThat(textOf(shop.submitForm(form, "reference", "ch_9")))
+    assertThat(textOf(shop.submitForm(form, "bankReference", "SEPA-9")))
         .contains(
-            "|Paid by card or transfer|ch_9|$38.00|",
-            "|Received $38.00 (ch_9). The order is paid.|staff (console)|");
+            "|Paid by card or transfer|manual-SEPA-9|$38.00|",
+            "|Received $38.00 (manual-SEPA-9). The order is paid.|staff (console)|");
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
   }
 
@@ -66,7 +66,7 @@ final class PaymentActionsTest {
   void overpaymentRequiresConfirmationBeforeItIsRecorded() throws Exception {
     Order order = placed();
     String review =
-        shop.submitForm(form(order, "Record payment"), "reference", "ch_9", "amount", "3800");
+        shop.submitForm(form(order, "Record payment"), "bankReference", "SEPA-9", "amount", "3800");
     assertThat(textOf(review)).contains("Nothing was changed yet", "the excess of $3,762.00");
     String second = shop.submitForm(review, "amount", "380");
     assertThat(textOf(second)).contains("the excess of $342.00");
@@ -80,15 +80,15 @@ final class PaymentActionsTest {
   void formIsRejectedIfPaymentArrivedAfterFormWasOpened() throws Exception {
     Order order = placed();
     String form = form(order, "Record payment");
-    pay(order, "webhook", 1_000);
+    pay(order, "manual-1", 1_000);
 
-    assertThat(textOf(shop.submitForm(form, "reference", "ch_9")))
+    assertThat(textOf(shop.submitForm(form, "bankReference", "SEPA-9")))
         .contains(
-            "out of date", "already has a payment of $10.00: webhook", "the excess of $10.00");
+            "out of date", "already has a payment of $10.00: manual-1", "the excess of $10.00");
     assertThat(
             textOf(
                 shop.submitForm(
-                    form(order, "Record payment"), "reference", "webhook", "amount", "28")))
+                    form(order, "Record payment"), "bankReference", "2", "amount", "18")))
         .contains("This records $18.00, and $10.00 remains due.");
     assertThat(shop.find(order).toPay()).isEqualTo(Money.of(2_800));
   }
@@ -161,14 +161,14 @@ final class PaymentActionsTest {
 
     Order other = placed();
     shop.submitForm(
-        shop.submitForm(form(other, "Record payment"), "reference", "ch_2", "amount", "800"));
+        shop.submitForm(form(other, "Record payment"), "bankReference", "SEPA-2", "amount", "800"));
     assertThat(shop.find(other).toPay()).isEqualTo(Money.of(3_000));
   }
 
   @Test
   void cancellingARecordedPaymentLeavesAPendingRefund() throws Exception {
     Order order = placed();
-    shop.submitForm(form(order, "Record payment"), "reference", "ch_1");
+    shop.submitForm(form(order, "Record payment"), "bankReference", "SEPA-1");
 
     assertThat(textOf(shop.submitForm(form(order, "Cancel order"))))
         .contains("The order was cancelled.");
@@ -271,10 +271,12 @@ final class PaymentActionsTest {
     Checkout cart = Checkout.by(till.customer("Ada", 0)).item(till.mug(50), 1);
     OrderId first = till.engine.orders().place(cart).orElseThrow().id();
     OrderId second = till.engine.orders().place(cart).orElseThrow().id();
-    till.performAction("act?do=confirm&id=" + first, "reference", "cash");
+    till.performAction("act?do=confirm&id=" + first, "bankReference", "cash");
 
-    assertThat(till.performAction("act?do=confirm&id=" + second, "reference", "cash"))
-        .contains("“cash” already identifies a payment of order " + first, "leave the field empty");
+    assertThat(till.performAction("act?do=confirm&id=" + second, "bankReference", "cash"))
+        .contains(
+            "“manual-cash” already identifies a payment of order " + first,
+            "leave the field empty");
     assertThat(till.performAction("act?do=confirm&id=" + second))
         .contains("Recorded a payment of 50");
   }

@@ -78,7 +78,7 @@ final class RefundFormTest {
     assertThat(textOf(submit(mugs, "1", offMugs, "10")))
         .contains(
             "|What is refunded|Return: 1 × Mug|$21.40|Price reduction: Mug|$10.00|Included tax|$2.05"
-                + "|Total refund|$31.40|Refund: $31.40 through the provider|")
+                + "|Total refund|$31.40|Refund: $31.40 to the original payments|")
         .doesNotContain("0.00 to the balance");
     assertThat(refunded()).isZero();
   }
@@ -91,7 +91,8 @@ final class RefundFormTest {
         .orElseThrow();
 
     assertThat(submit(mugs, "1"))
-        .contains(">Refund: $11.40 through the provider, $10.00 that the customer already has<");
+        .contains(
+            ">Refund: $11.40 to the original payments, $10.00 that the customer already has<");
   }
 
   @Test
@@ -110,7 +111,8 @@ final class RefundFormTest {
     String form = shop.loadedPage("act?do=refund&id=" + order.id());
     assertThat(shop.submitForm(form, "note", "sorry")).contains("Nothing was changed");
     String review = shop.review(form, "amount", "5");
-    assertThat(textOf(review)).contains("|Total refund|$5.00|Refund an amount: $5.00 through");
+    assertThat(textOf(review))
+        .contains("|Total refund|$5.00|Refund an amount: $5.00 to the original");
     assertThat(refunded()).isZero();
 
     shop.submitForm(review);

@@ -131,7 +131,7 @@ final class SampledStatesTest {
             List.of(
                 "note",
                 "ticket 7",
-                "reference",
+                "bankReference",
                 "bank",
                 "tracking",
                 "T1",
@@ -141,7 +141,7 @@ final class SampledStatesTest {
                 "555",
                 "refundTo",
                 asCredit ? "credit" : ""));
-    if (form.contains("name=\"reference\"")) {
+    if (form.contains("name=\"bankReference\"")) {
       typed.addAll(List.of("amount", "30"));
     }
     if (form.contains("value=\"refund-v3\"")) {

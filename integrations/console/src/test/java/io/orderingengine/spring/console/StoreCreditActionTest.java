@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the action that turns store credit into a refund to the card. */
 final class StoreCreditActionTest {
-  private static final String TITLE = "Refund credit to card";
+  private static final String TITLE = "Refund store credit";
 
   private final InMemoryStore store = InMemoryStore.create();
   private final ConsoleFixture shop = ConsoleFixture.inDollars(store);
@@ -43,7 +43,8 @@ final class StoreCreditActionTest {
   void reviewedCreditIsRefundedOnce() throws Exception {
     String review = shop.review(form(), "note", "asked by phone");
     assertThat(textOf(review))
-        .contains("$21.40 is taken from the customer's balance.", ": $21.40 through the provider|");
+        .contains(
+            "$21.40 is taken from the customer's balance.", ": $21.40 to the original payments|");
 
     for (ConsoleFixture process : List.of(shop, shop, ConsoleFixture.inDollars(store))) {
       assertThat(textOf(process.submitForm(review)))
@@ -98,7 +99,7 @@ final class StoreCreditActionTest {
         .orElseThrow();
 
     assertThat(form())
-        .contains("$11.40 through the provider, $10.00 that the customer already has");
+        .contains("$11.40 to the original payments, $10.00 that the customer already has");
   }
 
   @Test
@@ -125,7 +126,7 @@ final class StoreCreditActionTest {
     spend(140);
     String review = shop.review(form(), "note", "by phone");
     assertThat(textOf(review))
-        .contains("has $20.00 left", "$20.00 is taken", ": $20.00 through the provider|");
+        .contains("has $20.00 left", "$20.00 is taken", ": $20.00 to the original payments|");
     assertThat(pending()).isEmpty();
 
     for (ConsoleFixture process : List.of(shop, shop, ConsoleFixture.inDollars(store))) {

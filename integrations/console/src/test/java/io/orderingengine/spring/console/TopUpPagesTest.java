@@ -71,7 +71,8 @@ final class TopUpPagesTest {
 
     assertThat(textOf(shop.overview())).doesNotContain(" warnings.");
     assertThat(textOf(shop.orderPage(topUp))).containsPattern("Chargebacks\\W+-\\$20.00");
-    assertThat(textOf(shop.loadedPage("reports"))).containsPattern("Chargebacks\\W+\\$20.00");
+    assertThat(textOf(shop.loadedPage("reports")))
+        .containsPattern("Chargebacks and corrections\\W+\\$20.00");
     assertThat(customerPage()).contains("Amounts due", "$15.80");
     assertThat(textOf(shop.performAction(linkOf(shop.orderPage(purchase), "Cancel order"))))
         .contains(

@@ -30,9 +30,7 @@ public enum ActionResultType {
   CANCELLED(Message.CANCEL_DONE),
   SHIPPED(Message.SHIP_DONE),
   PAYMENT_RECORDED(Message.PAYMENT_DONE),
-  PAYMENT_TAKEN_BACK(Message.TAKE_BACK_DONE),
   PAYMENT_CORRECTED(Message.CORRECT_DONE),
-  PAYMENT_KNOWN(Message.PAYMENT_KNOWN),
   PAYMENT_REPEATED(Message.PAYMENT_REPEATED),
   COUPON_STOPPED(Message.STOP_COUPON_DONE),
   ISSUING_STOPPED(Message.STOP_ISSUING_DONE),
@@ -94,7 +92,7 @@ public enum ActionResultType {
   }
 
   private boolean isChange() {
-    return this != UNCHANGED && this != PAYMENT_KNOWN && this != PAYMENT_REPEATED;
+    return this != UNCHANGED && this != PAYMENT_REPEATED;
   }
 
   /**

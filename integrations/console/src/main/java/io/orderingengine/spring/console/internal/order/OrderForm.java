@@ -152,7 +152,7 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
         : result;
   }
 
-  /** Adds to a result how much of a refund through the provider has not been sent yet. */
+  /** Adds to a result how much of a refund to the original payments has not been sent yet. */
   public ActionResult withPending(ActionResult result, Money throughProvider) {
     Money pending =
         PreparedAction.afterCommit(

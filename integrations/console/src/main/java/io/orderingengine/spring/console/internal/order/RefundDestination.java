@@ -56,7 +56,7 @@ public enum RefundDestination {
   public static String payout(
       PageContext context, Money toBalance, Money throughProvider, Money offDue, Money notSent) {
     return Stream.of(
-            Map.entry(Message.PAYS_THROUGH_PROVIDER, throughProvider),
+            Map.entry(Message.PAYS_TO_PAYMENTS, throughProvider),
             Map.entry(Message.PAYS_TO_BALANCE, toBalance),
             Map.entry(Message.PAYS_OFF_DUE, offDue),
             Map.entry(Message.PAYS_NOT_SENT, notSent))

@@ -11,7 +11,6 @@ import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Review;
-import io.orderingengine.spring.console.internal.order.ManualPayments;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -21,51 +20,71 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Prepares the action that lowers a {@code manual-} payment to what has really arrived. */
-public record CorrectPaymentAction(OrderForm form, List<OrderHistoryEntry> history) {
+/**
+ * Prepares the action that lowers a transfer to what has really arrived.
+ *
+ * @param totals the amounts of the order's transfers that still have money, by payment id
+ */
+public record CorrectPaymentAction(OrderForm form, Map<String, Money> totals) {
   public static final String CODE = "correct-payment";
 
+  static final String PAYMENT = "payment";
   private static final String TOTAL = "total";
 
   public static CorrectPaymentAction read(OrderForm form) {
-    return new CorrectPaymentAction(form, form.engine().orders().history(form.order().id()));
-  }
-
-  /** Returns the payments that the operator can correct. */
-  public Map<String, Money> offered() {
-    return form.context().mayTake(CODE) ? new ManualPayments(history).manual() : Map.of();
+    Map<String, Money> totals = new LinkedHashMap<>();
+    form.engine().payments().transfers(form.order().id()).stream()
+        .filter(transfer -> transfer.amount().isPositive())
+        .forEach(transfer -> totals.put(transfer.paymentId(), transfer.amount()));
+    return new CorrectPaymentAction(form, totals);
   }
 
   public PreparedAction prepare() {
     PageContext context = form.context();
-    var choice = new PaymentChoice(form, offered());
+    Map<String, String> options = new LinkedHashMap<>();
+    totals.forEach((id, amount) -> options.put(id, id + ": " + context.format(amount)));
     Html inputs =
         tag(
             "div",
             form.html().hint(Message.CORRECT_PAYMENT_HINT),
-            choice.render(),
+            form.html().dropDown(PAYMENT, Message.REFERENCE, options, sent()),
             form.html().field(TOTAL, Message.CORRECT_TOTAL, ""),
             form.html().requiredNote());
     PreparedAction action =
-        new PreparedAction(form.target(), inputs, () -> run(choice))
-            .withReplay(() -> replay(choice));
-    if (choice.totals().isEmpty()) {
+        new PreparedAction(form.target(), inputs, this::run).withReplay(this::replay);
+    if (totals.isEmpty()) {
       return action.refused(context.translate(Message.NO_CORRECTABLE_PAYMENT));
     }
     try {
-      return action.withReview(review(choice.chosen(), total(choice)));
+      return action.withReview(review(chosen(), total()));
     } catch (InvalidInputException invalid) {
       return action.withReview(new Review("", /* isRequired= */ true, invalid, null));
     }
   }
 
-  private Money total(PaymentChoice choice) {
+  /** Returns the field as it was sent, because a payment's id can end in a space. */
+  private String sent() {
+    return form.context().parameters().getOrDefault(PAYMENT, "");
+  }
+
+  /** Returns the chosen payment and its total. A form may omit the only payment. */
+  private Map.Entry<String, Money> chosen() {
+    Message problem = totals.isEmpty() ? Message.NO_CORRECTABLE_PAYMENT : Message.CHOOSE_PAYMENT;
+    return totals.entrySet().stream()
+        .filter(
+            payment -> payment.getKey().equals(sent()) || (sent().isEmpty() && totals.size() == 1))
+        .findAny()
+        .orElseThrow(() -> new InvalidInputException(form.context().translate(problem)));
+  }
+
+  private Money total() {
     PageContext context = form.context();
-    Money recorded = choice.chosen().getValue();
+    Money recorded = chosen().getValue();
     Money total = context.amount(TOTAL);
     if (total.compareTo(recorded) >= 0) {
       throw new InvalidInputException(
@@ -111,37 +130,36 @@ public record CorrectPaymentAction(OrderForm form, List<OrderHistoryEntry> histo
           after.expiresAt() == null ? Message.CORRECT_REOPENS_INVOICE : Message.CORRECT_REOPENS,
           due);
     } else if (taken.isPositive()) {
-      return context.translate(Message.TAKE_BACK_FROM_BALANCE, context.format(taken))
+      return context.translate(Message.CORRECT_FROM_BALANCE, context.format(taken))
           + " "
-          + context.translate(Message.TAKE_BACK_DUE, due);
+          + context.translate(Message.CORRECT_DUE, due);
     } else if (after.state() == OrderState.PAYMENT_REVERSED) {
       return context.translate(Message.CORRECT_REVERSES, due);
     }
     return after.toPay().isPositive()
-        ? context.translate(Message.TAKE_BACK_DUE, due)
+        ? context.translate(Message.CORRECT_DUE, due)
         : context.translate(Message.CORRECT_COVERED);
   }
 
-  private Outcome<ActionResult> run(PaymentChoice choice) {
+  private Outcome<ActionResult> run() {
     form.context().requireNote();
-    Map.Entry<String, Money> payment = choice.chosen();
-    Money total = total(choice);
+    Map.Entry<String, Money> payment = chosen();
+    Money total = total();
     return form.payments()
         .correctPayment(form.order().id(), payment.getKey(), total)
         .map(after -> result(total).withDetail(payment.getKey()));
   }
 
   /** Finds the correction that this form has made in another process. */
-  private Optional<ActionResult> replay(PaymentChoice choice) {
+  private Optional<ActionResult> replay() {
     Money total = form.context().amount(TOTAL);
-    Map<String, Money> totals = new ManualPayments(history).manual();
-    return history.stream()
+    return form.engine().orders().history(form.order().id()).stream()
         .filter(
             entry ->
                 entry.type() == OrderHistoryType.PAYMENT_CORRECTED
                     && form.reason().equals(entry.reason()))
         .map(OrderHistoryEntry::paymentId)
-        .filter(payment -> choice.sent().isEmpty() || choice.sent().equals(payment))
+        .filter(payment -> sent().isEmpty() || sent().equals(payment))
         .filter(payment -> totals.getOrDefault(payment, Money.ZERO).equals(total))
         .findAny()
         .map(payment -> result(total));

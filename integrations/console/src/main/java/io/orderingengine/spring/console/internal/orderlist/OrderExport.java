@@ -51,7 +51,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
           Message.REFUNDED,
           Message.AMOUNT_DUE,
           Message.SALES,
-          Message.CHARGEBACKS,
+          Message.CHARGEBACKS_AND_CORRECTIONS,
           Message.RECOVERED,
           Message.NET_SALES,
           OrderHistoryType.WRITTEN_OFF,

@@ -4,10 +4,12 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.spring.console.internal.action.Preview;
-import io.orderingengine.spring.console.internal.order.ManualPayments;
+import io.orderingengine.spring.console.internal.order.Corrections;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderPreview;
 import io.orderingengine.spring.console.internal.order.OrderStates;
@@ -15,7 +17,6 @@ import io.orderingengine.spring.console.internal.order.OrderWithAccount;
 import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
 import io.orderingengine.spring.console.internal.orderaction.CorrectPaymentAction;
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
-import io.orderingengine.spring.console.internal.orderaction.TakeBackPaymentAction;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.refund.RefundForm;
 import io.orderingengine.spring.console.internal.refund.StoreCreditAction;
@@ -127,15 +128,24 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
         Message.RETURN_ALL);
     add(
         all,
-        !new CorrectPaymentAction(form, history).offered().isEmpty(),
+        hasTransfer() && !CorrectPaymentAction.read(form).totals().isEmpty(),
         CorrectPaymentAction.CODE,
         Message.CORRECT_PAYMENT);
-    add(
-        all,
-        !new TakeBackPaymentAction(form).offered(history).isEmpty(),
-        TakeBackPaymentAction.CODE,
-        Message.TAKE_BACK_PAYMENT);
     return all;
+  }
+
+  /** Spares the orders without a transfer a query. */
+  private boolean hasTransfer() {
+    return history.stream()
+        .anyMatch(entry -> entry.paymentId() != null && Transfer.isTransfer(entry.paymentId()));
+  }
+
+  /** Returns whether the order has lost money, and only through corrections. */
+  private boolean hasOnlyCorrections() {
+    return history.stream().anyMatch(Corrections::includes)
+        && history.stream()
+            .filter(entry -> entry.type() == OrderHistoryType.CHARGED_BACK)
+            .allMatch(Corrections::includes);
   }
 
   private static boolean isOffered(Optional<? extends Preview<?>> preview) {
@@ -154,9 +164,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
           "review",
           form.context()
               .translate(
-                  new ManualPayments(history).hasOnlyCorrections()
-                      ? Message.CORRECTED_ADVICE
-                      : Message.REVERSED_ADVICE));
+                  hasOnlyCorrections() ? Message.CORRECTED_ADVICE : Message.REVERSED_ADVICE));
     }
     return canReturnAll ? form.html().hint(Message.RETURN_PARCELS_HINT) : null;
   }

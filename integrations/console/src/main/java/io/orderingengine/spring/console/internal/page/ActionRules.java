@@ -35,8 +35,7 @@ public record ActionRules(
           entry("return-payout", Set.of("credit-refund")),
           entry("credit-refund", Set.of(STORE_CREDIT)),
           entry("add-credit", Set.of(STORE_CREDIT)),
-          entry("take-back-payment", Set.of("confirm")),
-          entry("correct-payment", Set.of("confirm", "take-back-payment")));
+          entry("correct-payment", Set.of("confirm")));
 
   private static final Set<String> REFUND_FORMS = Set.of("refund", "refund-items");
 

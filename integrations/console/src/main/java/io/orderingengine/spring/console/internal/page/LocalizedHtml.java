@@ -39,7 +39,6 @@ public record LocalizedHtml(PageContext context) {
           Message.REFUND_ORDER,
           Message.REFUND_ORDERS,
           Message.REFUND_UNITS,
-          Message.TAKE_BACK_PAYMENT,
           Message.CORRECT_PAYMENT,
           Message.REFUND_ITEMS,
           Message.REFUND_CREDIT,

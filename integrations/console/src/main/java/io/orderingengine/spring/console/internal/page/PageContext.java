@@ -5,6 +5,7 @@ import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.NotWaivable;
 import io.orderingengine.order.TooMuchRefunded;
+import io.orderingengine.payment.ConflictingPaymentEvent;
 import io.orderingengine.payment.NotCollectable;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -267,6 +268,12 @@ public record PageContext(
     }
     if (rejection instanceof PaymentOfAnotherOrder other) {
       return translate(Message.REFERENCE_TAKEN, other.paymentId(), other.orderId());
+    }
+    if (rejection instanceof ConflictingPaymentEvent conflict) {
+      return translate(
+          Message.REFERENCE_DIFFERS,
+          conflict.event().paymentId(),
+          format(conflict.recordedAmount()));
     }
     if (rejection instanceof ExternalIdTaken taken) {
       return translate(Message.EXTERNAL_ID_HOLDER, taken.externalId(), "" + taken.takenBy());

@@ -8,6 +8,8 @@ import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundOutcomeUnknown;
+import io.orderingengine.payment.Transfer;
+import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
@@ -24,6 +26,7 @@ import io.orderingengine.value.Outcome;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * Prepares the actions on a pending refund. An action is rejected if the order's version has
  * changed. Every attempt to send the refund changes that version, so the operator cannot overlook
  * an attempt that may have moved money.
+ *
+ * <p>A refund that awaits a transfer has had no such attempt, and its amount never changes. So it
+ * can be marked or credited after its order has changed, for example by the refund of a card.
  */
 public record PendingRefundActions(OrderForm form, PendingRefund refund) {
   private static final String FIELD = "repayment";
@@ -77,11 +83,19 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
   }
 
   /**
-   * Returns the error of the last failed attempt to send a refund, or null if there is no error. A
-   * refund that awaits a transfer is ordinary work for an operator, so it shows no error.
+   * Returns the error of the last failed attempt to send a refund, or null. Stored refunds of
+   * transfers have a card provider's error for an unknown payment, which is no problem.
    */
   public static @Nullable String lastError(PendingRefund refund) {
-    return refund.awaitsTransfer() ? null : refund.lastError();
+    String unknown = new UnknownPaymentException(refund.paymentId()).getMessage();
+    return refund.awaitsTransfer() && Objects.equals(unknown, refund.lastError())
+        ? null
+        : refund.lastError();
+  }
+
+  /** Returns the advice to rule out that a failed attempt has moved money. */
+  static Message check(PendingRefund refund) {
+    return Transfer.isTransfer(refund.paymentId()) ? Message.CHECK_BANK : Message.CHECK_PROVIDER;
   }
 
   public static Enum<?> status(PendingRefund refund) {
@@ -95,6 +109,7 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
   public PreparedAction markRefunded() {
     return prepare(
         LIST,
+        versionToSettle(),
         checkFirst(Message.MARK_REFUNDED_HINT),
         ActionResult.of(ActionResultType.SAVED),
         payments -> payments.recordManualRefund(refund.id()));
@@ -103,10 +118,11 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
   public PreparedAction retry() {
     return prepare(
             LIST,
+            form.order().version(),
             checkFirst(Message.RETRY_REFUND_HINT),
             ActionResult.of(ActionResultType.RETRY_SCHEDULED),
             payments -> payments.retryRefund(refund.id()))
-        .paying(form.context().translate(Message.PAYS_THROUGH_PROVIDER, amount()));
+        .paying(form.context().translate(Message.PAYS_TO_PAYMENTS, amount()));
   }
 
   /** Prepares the same change as {@link #settleAsCredit}, under its name for a top-up. */
@@ -123,6 +139,7 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
     PreparedAction action =
         prepare(
                 EntityType.ORDER.url(form.order().id().value()),
+                versionToSettle(),
                 Html.note("review", context.translate(Message.SETTLE_AS_CREDIT_HINT, amount())),
                 ActionResult.of(ActionResultType.CREDIT_ADDED, refund.amount().amount()),
                 payments -> {
@@ -142,15 +159,21 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
             : null;
     return check == null
         ? action.offeredIf(preview, context)
-        : action.refused(tag("span", context.translate(Message.CHECK_PROVIDER), " ", check));
+        : action.refused(tag("span", context.translate(check(refund)), " ", check));
   }
 
   public PreparedAction confirmNotRefunded() {
     return prepare(
         EntityType.ORDER.url(form.order().id().value()),
+        form.order().version(),
         checkFirst(Message.NOT_REFUNDED_HINT),
         ActionResult.of(ActionResultType.SAVED),
         payments -> payments.confirmRefundNotMade(refund.id()));
+  }
+
+  /** Returns the order version that the form must have displayed. */
+  private long versionToSettle() {
+    return refund.awaitsTransfer() ? form.version() : form.order().version();
   }
 
   private String amount() {
@@ -161,14 +184,16 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
     PageContext context = form.context();
     return tag(
         "div",
-        lastError(refund) == null
-            ? null
-            : Html.note("review", context.translate(Message.CHECK_PROVIDER)),
+        lastError(refund) == null ? null : Html.note("review", context.translate(check(refund))),
         tag("p", context.translate(hint, amount())));
   }
 
   private PreparedAction prepare(
-      String next, Html effect, ActionResult result, Function<Payments, Outcome<Order>> command) {
+      String next,
+      long seen,
+      Html effect,
+      ActionResult result,
+      Function<Payments, Outcome<Order>> command) {
     Order order = form.order();
     Html facts =
         form.html()
@@ -179,9 +204,11 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
                 Message.STATUS, status(refund),
                 Message.LAST_ERROR, lastError(refund));
     ActionResult done = result.withDetail(amount() + ", " + refund.paymentId());
+    Payments payments = form.engine().payments().ifVersion(order.version());
     return new PreparedAction(
-        new PreparedAction.ActionTarget(next, form.name(), order.version(), facts, Html.NOTHING),
+        new PreparedAction.ActionTarget(next, form.name(), seen, facts, Html.NOTHING),
         tag("div", effect, form.html().note()),
-        () -> command.apply(form.payments()).map(changed -> form.withDebts(done)));
+        () ->
+            command.apply(payments.withReason(form.reason())).map(changed -> form.withDebts(done)));
   }
 }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the pending provider refunds. */
+/** Lists the pending refunds. */
 public record RefundsPage(OrderingEngine engine, PageReadLimiter reads) implements ConsolePage {
   private static final PageRequest OLDEST = PageRequest.oldestFirst(50);
 
@@ -50,6 +50,7 @@ public record RefundsPage(OrderingEngine engine, PageReadLimiter reads) implemen
         pending.items().stream().allMatch(PendingRefund::awaitsTransfer)
             ? null
             : html.hint(Message.PENDING_REFUNDS_HINT),
+        onlyStuck ? null : export(html, pending),
         html.table(
             List.of(
                 Message.ORDER,
@@ -64,13 +65,26 @@ public record RefundsPage(OrderingEngine engine, PageReadLimiter reads) implemen
         html.nextPageLink(onlyStuck ? "repayments?stuck=true&from=" : "repayments?from=", pending));
   }
 
+  private static @Nullable Html export(LocalizedHtml html, Page<PendingRefund> pending) {
+    if (pending.next().isEmpty()
+        && pending.items().stream().noneMatch(PendingRefund::awaitsTransfer)) {
+      return null;
+    }
+    String text = html.context().translate(Message.EXPORT_TRANSFERS);
+    return tag(
+        "p",
+        Map.of("class", "actions"),
+        tag("a", Map.of("class", "act", "href", TransferExport.FILE), text));
+  }
+
   private List<@Nullable Object> row(LocalizedHtml html, PendingRefund refund) {
     Order order = engine.orders().find(refund.orderId()).orElseThrow();
     String error = PendingRefundActions.lastError(refund);
+    String reason = html.context().label(PendingRefundActions.reason(order, refund));
     return Arrays.asList(
         tag("div", Links.to(order.id()), tag("div", Links.toCustomer(engine, order))),
         refund.amount(),
-        PendingRefundActions.reason(order, refund),
+        tag("span", Map.of("class", "whole-words"), reason),
         refund.paymentId(),
         refund.createdAt(),
         refund.awaitsTransfer()
@@ -91,7 +105,7 @@ public record RefundsPage(OrderingEngine engine, PageReadLimiter reads) implemen
     if (hasFailed) {
       return PendingRefundActions.links(form, refund);
     }
-    return refund.lastError() == null ? null : PendingRefundActions.creditLink(form, refund);
+    return refund.awaitsTransfer() ? PendingRefundActions.creditLink(form, refund) : null;
   }
 
   /**
@@ -108,7 +122,9 @@ public record RefundsPage(OrderingEngine engine, PageReadLimiter reads) implemen
         "returned",
         Message.MARK_REFUNDED,
         Map.of("id", order.id(), "repayment", refund.id(), PageContext.SEEN, order.version()),
-        hasFailed ? Html.note("review", html.context().translate(Message.CHECK_PROVIDER)) : null,
+        hasFailed
+            ? Html.note("review", html.context().translate(PendingRefundActions.check(refund)))
+            : null,
         html.hint(Message.MARK_REFUNDED_HINT, html.context().format(refund.amount())),
         html.note());
   }

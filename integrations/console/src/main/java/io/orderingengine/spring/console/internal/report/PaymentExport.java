@@ -6,7 +6,8 @@ import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
-import io.orderingengine.spring.console.internal.order.ManualPayments;
+import io.orderingengine.payment.Transfer;
+import io.orderingengine.spring.console.internal.order.Corrections;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -90,16 +91,18 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
         signedAmount(event));
   }
 
-  private static OrderHistoryType label(RecordedPaymentEvent recorded) {
+  private static Enum<?> label(RecordedPaymentEvent recorded) {
     return switch (recorded.event().type()) {
       case RECEIVED -> OrderHistoryType.PAYMENT_RECEIVED;
       case REFUNDED ->
           recorded.isManual()
               ? OrderHistoryType.REFUND_PAID_MANUALLY
-              : OrderHistoryType.REFUND_SENT;
+              : Transfer.isTransfer(recorded.event().paymentId())
+                  ? Message.REFUNDED_BY_TRANSFER
+                  : OrderHistoryType.REFUND_SENT;
       case REFUND_FAILED -> OrderHistoryType.REFUND_FAILED;
       case REVERSED ->
-          ManualPayments.isCorrection(recorded.event())
+          Corrections.includes(recorded.event())
               ? OrderHistoryType.PAYMENT_CORRECTED
               : OrderHistoryType.CHARGED_BACK;
       case REINSTATED -> OrderHistoryType.REINSTATED;

@@ -60,7 +60,7 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
         DashboardTile.of(context, Message.SALES, totals.sales().total()),
         DashboardTile.of(context, Message.PAID_ORDERS, totals.orders(), Long.MAX_VALUE),
         DashboardTile.of(context, Message.REFUNDS, totals.refunds().total()),
-        DashboardTile.of(context, Message.CHARGEBACKS, totals.chargebacks()),
+        DashboardTile.of(context, Message.CHARGEBACKS_AND_CORRECTIONS, totals.chargebacks()),
         DashboardTile.of(context, Message.RECOVERED, totals.recovered().total()),
         DashboardTile.of(context, Message.NET_SALES_WITH_TAX, totals.net().total()));
   }

@@ -14,7 +14,7 @@ enum TotalsColumn {
   DISCOUNTS(Message.DISCOUNTS, Totals::discounts),
   FEES(Message.FEES, Totals::fees),
   REFUNDS(Message.REFUNDS, Totals::refunds),
-  CHARGEBACKS(Message.CHARGEBACKS, Totals::chargebacks),
+  CHARGEBACKS(Message.CHARGEBACKS_AND_CORRECTIONS, Totals::chargebacks),
   RECOVERED(Message.RECOVERED, Totals::recovered),
   NET(Message.NET_SALES, Totals::net);
 

@@ -18,9 +18,8 @@ import io.orderingengine.spring.console.internal.orderaction.CorrectPaymentActio
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
 import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
 import io.orderingengine.spring.console.internal.orderaction.OrderActions;
-import io.orderingengine.spring.console.internal.orderaction.PaymentActions;
+import io.orderingengine.spring.console.internal.orderaction.RecordPaymentAction;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
-import io.orderingengine.spring.console.internal.orderaction.TakeBackPaymentAction;
 import io.orderingengine.spring.console.internal.orderlist.BulkAction;
 import io.orderingengine.spring.console.internal.orderlist.BulkType;
 import io.orderingengine.spring.console.internal.page.ActionRules;
@@ -106,15 +105,11 @@ final class ActionDispatcher implements FormPage {
     add("already-left", Message.RECORD_LEFT, shipments::recordLeft);
     add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
     add("tracking", Message.CHANGE_TRACKING, shipments::changeTracking);
-    add("confirm", Message.RECORD_PAYMENT, new PaymentActions(engine)::recordPayment);
+    add("confirm", Message.RECORD_PAYMENT, form.andThen(RecordPaymentAction::prepare));
     add(
         CorrectPaymentAction.CODE,
         Message.CORRECT_PAYMENT,
         form.andThen(CorrectPaymentAction::read).andThen(CorrectPaymentAction::prepare));
-    add(
-        TakeBackPaymentAction.CODE,
-        Message.TAKE_BACK_PAYMENT,
-        form.andThen(order -> new TakeBackPaymentAction(order).prepare()));
     Function<PageContext, PendingRefundActions> pending =
         context -> PendingRefundActions.read(engine, context);
     add("returned", Message.MARK_REFUNDED, pending.andThen(PendingRefundActions::markRefunded));
@@ -136,6 +131,15 @@ final class ActionDispatcher implements FormPage {
     add("retry-events", Message.RETRY_ALL, events::retryAll);
     for (BulkType type : BulkType.values()) {
       actions.put(type.code, new BulkAction(type, engine, reads, actionLog, clock));
+    }
+    requireKnown(hidden);
+  }
+
+  private void requireKnown(Set<String> hidden) {
+    if (hidden.contains("take-back-payment")) {
+      throw new IllegalArgumentException(
+          "ordering-engine.console-hidden-actions names 'take-back-payment', which no longer"
+              + " exists; to keep staff from lowering a payment, hide 'correct-payment' instead");
     }
     Set<String> known = new TreeSet<>(actions.keySet());
     known.add(ActionRules.STORE_CREDIT);

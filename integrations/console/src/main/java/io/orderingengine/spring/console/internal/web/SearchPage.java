@@ -14,6 +14,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.spring.console.internal.catalog.CouponView;
 import io.orderingengine.spring.console.internal.catalog.ProductView;
 import io.orderingengine.spring.console.internal.catalog.ProductsPage;
@@ -96,9 +97,9 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   @Override
   public Html content(PageContext context) {
     String input = context.parameter("q");
-    String query = input.replaceFirst(ORDER_NUMBER, "$1");
+    String query = input.matches(ORDER_NUMBER) ? input.replaceFirst(ORDER_NUMBER, "$1") : input;
     if (query.isEmpty()
-        || query.length() > MAX_QUERY_LENGTH
+        || input.length() > MAX_QUERY_LENGTH
         || query.chars().anyMatch(Character::isISOControl)) {
       return tag("p", context.translate(Message.SEARCHABLE));
     }
@@ -265,8 +266,16 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private Stream<Html> search(
       EntityType type, String query, boolean byAnyId, PageContext context, Views views) {
     Optional<Html> own = id(query).flatMap(id -> byId(type, id, views));
-    return Stream.concat(
-        own.stream(), byAnyId ? byExternalId(type, query, context, views) : Stream.empty());
+    if (byAnyId) {
+      return Stream.concat(own.stream(), byExternalId(type, query, context, views));
+    }
+    // A bank's reference can look like an order number with its hash sign.
+    Optional<Order> holder =
+        Optional.of(context.parameter("q"))
+            .filter(input -> !input.equals(query))
+            .flatMap(engine.payments()::findTransfer)
+            .flatMap(transfer -> engine.orders().find(transfer.orderId()));
+    return Stream.concat(own.stream(), holder.stream().map(views::of));
   }
 
   private static Optional<Long> id(String query) {
@@ -317,18 +326,31 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
         Optional.of(context.parameters().getOrDefault("q", id).strip())
             .filter(text -> !text.equals(id) && text.length() <= MAX_QUERY_LENGTH);
     return pasted
-        .flatMap(this::exactOrder)
-        .or(() -> exactOrder(id))
-        .map(List::of)
+        .flatMap(this::exactOrders)
+        .or(() -> exactOrders(id))
         .orElseGet(() -> engine.orders().searchByExternalId(id));
   }
 
-  private Optional<Order> exactOrder(String id) {
-    return engine
-        .orders()
-        .findByExternalId(id)
-        .or(() -> engine.orders().findByPaymentReference(id))
-        .or(() -> engine.payments().findByOpenedPayment(id));
+  /**
+   * Returns the order that holds a transfer first. A transfer that was corrected to zero counts
+   * only if nothing else matches.
+   */
+  private Optional<List<Order>> exactOrders(String id) {
+    Optional<Transfer> transfer = engine.payments().findTransfer(id);
+    // The payment id of a transfer that has moved still belongs to its first order.
+    boolean isResolved = transfer.isPresent() && Transfer.isTransfer(id);
+    Optional<Order> other =
+        engine
+            .orders()
+            .findByExternalId(id)
+            .or(() -> isResolved ? Optional.empty() : engine.orders().findByPaymentReference(id))
+            .or(() -> engine.payments().findByOpenedPayment(id));
+    Optional<Order> holder =
+        transfer
+            .filter(found -> found.amount().isPositive() || other.isEmpty())
+            .flatMap(found -> engine.orders().find(found.orderId()));
+    return Optional.of(Stream.concat(holder.stream(), other.stream()).toList())
+        .filter(orders -> !orders.isEmpty());
   }
 
   private Stream<Html> byTracking(String number, PageContext context, Views views) {
