@@ -79,6 +79,21 @@ abstract class BankTransferContract extends AbstractLedgerContract {
   }
 
   @Test
+  void transfersAreListedOldestFirstWhicheverProcessHasRecordedThem() {
+    try (OrderingEngine other = engine(fixture.open(), clock)) {
+      transfer(order, 100);
+      clock.advance(Duration.ofMinutes(1));
+      other.payments().recordTransfer(order, "SEPA-9", Money.of(200)).orElseThrow();
+      clock.advance(Duration.ofMinutes(1));
+      engine.payments().recordTransfer(order, "SEPA-8", Money.of(300)).orElseThrow();
+    }
+
+    assertThat(engine.payments().transfers(order))
+        .extracting(Transfer::paymentId)
+        .containsExactly(FIRST, "manual-SEPA-9", "manual-SEPA-8");
+  }
+
+  @Test
   void secondInstalmentNeedsItsOwnReference() {
     transfer(order, 400);
 

@@ -8,6 +8,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,10 +46,15 @@ public final class Transfers {
         : of(order).stream().filter(each -> each.paymentId().equals(paymentId)).findAny();
   }
 
-  /** Returns an order's transfers, oldest first. */
+  /** Returns an order's transfers, oldest first. Row ids ascend only within one process. */
   public static List<Transfer> of(LoadedOrder order) {
-    var ledger = new LedgerPersistence(order.rows(), StoredLedger.of(order), null).ledger();
-    return of(OrderId.of(order.id()), ledger);
+    StoredLedger stored = StoredLedger.of(order);
+    List<OutsidePaymentRow> oldestFirst =
+        stored.payments().stream()
+            .sorted(Comparator.comparing(OutsidePaymentRow::createdAt))
+            .toList();
+    var sorted = new StoredLedger(oldestFirst, stored.entries(), stored.paymentIds());
+    return of(OrderId.of(order.id()), new LedgerPersistence(order.rows(), sorted, null).ledger());
   }
 
   public static List<Transfer> of(OrderId orderId, PaymentLedger ledger) {
