@@ -41,7 +41,8 @@ public final class TransferOperations {
    * Returns the id of the reference's first use that has money, or that this call repeats, or else
    * of the next use. Returns null if it has asked for later reads.
    *
-   * <p>No guard covers the skipped uses, because a transfer that was corrected to zero stays so.
+   * <p>No guard covers the skipped uses. A transfer at zero regains money only if the application
+   * reports that it has arrived once more, such as by a reinstatement, which counts at any time.
    */
   private static @Nullable String paymentId(String reference, Money amount, OrderUpdate update) {
     OrderId orderId = update.order().facts().id();
