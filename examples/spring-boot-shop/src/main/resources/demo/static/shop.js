@@ -208,7 +208,8 @@ const reasons = {
 
 function refundLines(id) {
   const { granted, pending } = purse.refunds[id];
-  return [granted && `Refunded: ${price(granted)}.`, pending && `${price(pending)} is on its way back to your card.`]
+  const sent = Math.max(0, granted - pending);
+  return [sent && `Refunded: ${price(sent)}.`, pending && `To be refunded: ${price(pending)}.`]
     .filter(Boolean).map(text => node('p', 'small', text));
 }
 

@@ -25,7 +25,7 @@ final class StoreCreditTest extends StorefrontFixture {
     assertThat(browser.get("/store/orders/" + order).text())
         .contains("is confirmed", "Paid with store credit $10.00");
     assertThat(act(order, "cancel").text())
-        .contains("To your store credit $10.00 To your card or bank account $4.04");
+        .contains("To your store credit $10.00 To be refunded To your card or bank account $4.04");
     assertThat(balance(order)).isEqualTo(10_00);
   }
 
@@ -42,7 +42,7 @@ final class StoreCreditTest extends StorefrontFixture {
 
     engine.payments().refundStoreCredit(id, Money.of(4_00), id + "/back").orElseThrow();
     assertThat(browser.get("/store/orders/" + order).text())
-        .contains("To your store credit $10.04 To your card or bank account $4.00");
+        .contains("To your store credit $10.04 To be refunded To your card or bank account $4.00");
   }
 
   @Test

@@ -200,13 +200,13 @@ final class ShopInBrowserTest {
       Order order = engine.orders().page(OrderQuery.all(), NEWEST).items().get(0);
       engine.orders().ship(order.id()).orElseThrow();
       engine.orders().refund(order.id(), Money.of(4_00)).orElseThrow();
-      visit.until("the refund is shown", () -> newestOrder(visit).contains("Refunded: $4.00."));
-      assertThat(newestOrder(visit))
-          .contains("Shipped.", "$4.00 is on its way back to your card.")
-          .doesNotContain("Cancel");
+      visit.until(
+          "the refund is shown", () -> newestOrder(visit).contains("To be refunded: $4.00."));
+      assertThat(newestOrder(visit)).contains("Shipped.").doesNotContain("Cancel", "Refunded");
       screenshotOnPhone(visit, "#orders", "shop-refund");
       assertThat(engine.maintenance().runOnce().orElseThrow().sentRefunds()).isEqualTo(1);
-      visit.until("the refund is sent", () -> !newestOrder(visit).contains("on its way"));
+      visit.until("the refund is sent", () -> newestOrder(visit).contains("Refunded: $4.00."));
+      assertThat(newestOrder(visit)).doesNotContain("To be refunded");
 
       visit.emulateScreen(1280, "light");
       visit.click(RED_MUG);

@@ -6,6 +6,10 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.examples.shop.storefront.Amounts;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.Payments;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.value.Money;
 import java.io.IOException;
 import java.util.Map;
@@ -152,6 +156,60 @@ final class StorefrontInBrowserTest {
     await("do not pay or order again");
     look("order-elsewhere");
     assertThat(visit.engine().audit().drifts()).isEmpty();
+  }
+
+  /** Maintenance runs in the background, and closes the payment page that she has left. */
+  @Test
+  void customerBuysAndPaysAfterCorrectionAndSeesWhichRefundHasLeft() throws IOException {
+    Payments payments = visit.engine().payments();
+    click("#to-store", "Page 1 of");
+    OrderId order = orderFirstProduct();
+    String page = visit.browser.getCurrentUrl();
+    Money price = visit.engine().orders().find(order).orElseThrow().toPay();
+    String rest = visit.bean(Amounts.class).format(price.minus(Money.of(5_00)));
+    click("#pay", "Pay by card");
+    payments.recordTransfer(order, "bank-1", price).orElseThrow();
+    visit.until("her payment is closed", () -> payments.openPayments(order).isEmpty());
+    payments.correctPayment(order, Transfer.paymentIdOf("bank-1"), Money.of(5_00)).orElseThrow();
+
+    click(".brand", "Page 1 of");
+    assertThat(orderFirstProduct()).isNotEqualTo(order);
+    visit.browser.get(page);
+    assertThat(text("#payment")).contains("by mistake", "Received $5.00 Amount due " + rest);
+    look("corrected");
+    click("#pay", "Pay by card");
+    click("#card", "This order is confirmed.");
+    look("paid-after-correction");
+
+    click("#cancel", "You cannot undo this.");
+    click("#confirm-cancel", "To be refunded");
+    visit.engine().maintenance().runOnce().orElseThrow(); // spares the wait for the next minute
+    visit.until("her card is refunded", () -> payments.pendingRefunds(order).size() == 1);
+    visit.browser.navigate().refresh();
+    assertThat(text("#refunded")).contains("bank account " + rest);
+    assertThat(text("#to-be-refunded")).contains("bank account $5.00");
+    look("to-be-refunded");
+
+    payments.recordManualRefund(payments.pendingRefunds(order).get(0).id()).orElseThrow();
+    visit.browser.navigate().refresh();
+    assertThat(text("#refunded")).contains(visit.bean(Amounts.class).format(price));
+    assertThat(text("main")).doesNotContain("To be refunded");
+    assertThat(visit.engine().audit().drifts()).isEmpty();
+  }
+
+  private OrderId orderFirstProduct() {
+    click("#products a", "Add to cart");
+    click("#add", "Your cart");
+    click("#to-checkout", "Delivery address");
+    if (visit.find("main [name=email]").getDomProperty("value").isEmpty()) {
+      ADDRESS.forEach((name, text) -> visit.find("main [name=" + name + "]").sendKeys(text));
+    }
+    click("#place", "We hold your items");
+    return OrderId.of(visit.browser.getCurrentUrl().replaceAll(".*/", ""));
+  }
+
+  private String text(String selector) {
+    return visit.find(selector).getText().replaceAll("\\s+", " ");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
+import io.orderingengine.order.NotReplaceable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
@@ -67,11 +68,23 @@ public final class CheckoutFlow {
 
   private boolean isBought(Order order) {
     return switch (order.state()) {
-      case AWAITING_PAYMENT ->
-          order.heldFromProviders().isPositive() || isPaymentUnderWay.test(order);
+      case AWAITING_PAYMENT -> !isReplaceable(order) || isPaymentUnderWay.test(order);
       case CANCELLED, EXPIRED -> order.payment().paidAt() != null;
       default -> true;
     };
+  }
+
+  /** Asks the engine, because an unpaid order may have had money that it no longer holds. */
+  private boolean isReplaceable(Order order) {
+    if (order.version() == 1) { // unchanged since it was placed
+      return true;
+    }
+    Checkout same = Checkout.by(order.userId()).items(items(order)).replacing(order.id());
+    return orders.quotePlace(same).problems().stream().noneMatch(NotReplaceable.class::isInstance);
+  }
+
+  private static List<CheckoutItem> items(Order order) {
+    return order.items().stream().map(i -> new CheckoutItem(i.optionId(), i.quantity())).toList();
   }
 
   /**
@@ -152,12 +165,10 @@ public final class CheckoutFlow {
 
   /** Returns whether the order is still valid, and has the contents and the total of the form. */
   private boolean matches(Order order, OrderForm form) {
-    List<CheckoutItem> items =
-        order.items().stream().map(i -> new CheckoutItem(i.optionId(), i.quantity())).toList();
     Map<String, String> metadata = new TreeMap<>(orders.metadata(order.id()));
     metadata.keySet().removeAll(form.contact().keySet());
     return order.status() != OrderStatus.CANCELLED
         && order.paymentAmount().equals(form.total())
-        && form.contents().startsWith(fingerprint(items, metadata));
+        && form.contents().startsWith(fingerprint(items(order), metadata));
   }
 }

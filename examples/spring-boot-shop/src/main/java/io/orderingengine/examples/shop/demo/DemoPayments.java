@@ -5,6 +5,7 @@ import io.orderingengine.examples.shop.demo.FakeProvider.Payment;
 import io.orderingengine.examples.shop.demo.FakeProvider.Status;
 import io.orderingengine.examples.shop.payment.PaymentProvider;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentCloser;
@@ -12,6 +13,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.payment.UnknownPaymentException;
+import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,21 +48,43 @@ final class DemoPayments implements PaymentProvider, PaymentCloser, RefundHandle
     return open(order).map(id -> provider.submit(id, card)).orElse(true);
   }
 
-  /** Returns the id of a payment that the customer can submit. The engine knows it beforehand. */
+  /** Returns the id of a payment that the customer can submit. */
   private Optional<String> open(Order order) {
-    String id = provider.begin(order.id(), order.toPay());
-    engine.payments().open(order.id(), id).orElseThrow();
-    Status status = provider.find(id).orElseThrow().status();
-    if (status == Status.PAID) {
-      webhook(id); // in case it was lost; a duplicate changes nothing
+    Order current = order;
+    for (String id : engine.payments().openPayments(order.id())) {
+      Money due = current.toPay();
+      if (provider.find(id).filter(payment -> !payment.amount().equals(due)).isPresent()) {
+        provider.cancel(id); // has no effect once the customer has submitted it
+      }
+      Status status = provider.status(id);
+      if (status == Status.OPEN || status == Status.PROCESSING) {
+        return status == Status.OPEN ? Optional.of(id) : Optional.empty();
+      }
+      if (status == Status.PAID) {
+        current = webhook(id); // in case it was lost; a duplicate changes nothing
+      } else if (status == Status.CANCELLED) {
+        engine.payments().close(order.id(), id).orElseThrow();
+      }
     }
-    return status == Status.OPEN ? Optional.of(id) : Optional.empty();
+    return current.state() == OrderState.AWAITING_PAYMENT ? begin(current) : Optional.empty();
   }
 
-  private void webhook(String id) {
+  /**
+   * Records the payment before the customer can submit it. Concurrent clicks share the key. An
+   * order that a correction has reopened has another version, and so gets another payment.
+   */
+  private Optional<String> begin(Order order) {
+    String id = provider.begin(order.id(), order.toPay(), order.id() + "-" + order.version());
+    Order current = engine.payments().open(order.id(), id).orElseThrow();
+    boolean isPayable =
+        current.state() == OrderState.AWAITING_PAYMENT && provider.status(id) == Status.OPEN;
+    return isPayable ? Optional.of(id) : Optional.empty();
+  }
+
+  private Order webhook(String id) {
     Payment payment = provider.find(id).orElseThrow();
     PaymentEvent received = PaymentEvent.received(id, payment.amount());
-    engine.payments().record(payment.order(), received).orElseThrow();
+    return engine.payments().record(payment.order(), received).orElseThrow();
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** The provider's side of a payment, in memory. A real provider is called over the network. */
@@ -38,9 +39,15 @@ final class FakeProvider {
     this.webhook = webhook;
   }
 
-  /** Returns the id of the payment for this order and amount, and creates it if necessary. */
-  synchronized String begin(OrderId order, Money amount) {
-    String id = ID_PREFIX + order + "-" + amount.amount();
+  /**
+   * Creates a payment, and returns its id. The same idempotency key returns the same payment,
+   * unless that payment was cancelled.
+   */
+  synchronized String begin(OrderId order, Money amount, String key) {
+    String id = ID_PREFIX + key;
+    for (int attempt = 2; status(id) == Status.CANCELLED; attempt++) {
+      id = ID_PREFIX + key + "-" + attempt;
+    }
     payments.putIfAbsent(id, new Payment(order, amount, Status.OPEN));
     if (payments.size() > MAX_PAYMENTS) {
       payments.remove(payments.keySet().iterator().next());
@@ -50,6 +57,11 @@ final class FakeProvider {
 
   synchronized Optional<Payment> find(String id) {
     return Optional.ofNullable(payments.get(id));
+  }
+
+  /** Returns null for an unknown payment. All payments are lost at a restart. */
+  @Nullable Status status(String id) {
+    return find(id).map(Payment::status).orElse(null);
   }
 
   /** Pays an open payment. Returns false if the card is declined. */

@@ -33,6 +33,7 @@ final class OrderMails implements OrderingEventHandler {
   public void handle(OrderingEvent event) {
     switch (event.type()) {
       case ORDER_PAID -> send(event, "is confirmed. We will send it to {address}.");
+      case ORDER_REOPENED -> send(event, "awaits payment again. We had confirmed it by mistake.");
       case ORDER_METADATA_CHANGED -> send(event, "now goes to {address}.");
       case ORDER_CANCELLED -> {
         if (event.subtype() != EventSubtype.REPLACED) {

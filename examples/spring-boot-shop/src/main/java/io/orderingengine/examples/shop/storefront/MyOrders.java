@@ -30,12 +30,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
@@ -118,13 +120,27 @@ public final class MyOrders {
     return engine.orders().find(id).filter(order -> users.contains(order.userId()));
   }
 
-  /** Returns where the order's refunds have gone, including those that are still being sent. */
-  Refunded refunded(Order order) {
-    Money pending = Money.ZERO;
-    for (PendingRefund refund : engine.payments().pendingRefunds(order.id())) {
-      pending = pending.plus(refund.amount());
+  /** Reads the history first, so that a refund that is sent meanwhile does not count twice. */
+  PaymentSummary payments(Order order) {
+    return PaymentSummary.of(own(order).history(order.id()), pendingRefunds(order));
+  }
+
+  /** Returns the order's state in a customer's words. */
+  public String state(OrderDetails details) {
+    Order order = details.order();
+    if (details.successor() != null) {
+      return "Replaced";
     }
-    return Refunded.of(own(order).history(order.id()), pending);
+    if (order.state() == REFUNDED && pendingRefunds(order).isPositive()) {
+      return "To be refunded";
+    }
+    return StringUtils.capitalize(order.state().name().replace('_', ' ').toLowerCase(Locale.ROOT));
+  }
+
+  private Money pendingRefunds(Order order) {
+    return engine.payments().pendingRefunds(order.id()).stream()
+        .map(PendingRefund::amount)
+        .reduce(Money.ZERO, Money::plus);
   }
 
   /** Cancels the order. The key makes the second request of a double click a replay. */

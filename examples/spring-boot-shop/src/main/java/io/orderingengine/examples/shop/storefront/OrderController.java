@@ -4,7 +4,6 @@ import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderStatus;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -78,10 +77,7 @@ final class OrderController {
     }
     OrderDetails details = orders.details(order); // includes a payment that was reported just now
     model.addAttribute("details", details).addAttribute("contact", Contact.of(details.metadata()));
-
-    boolean mayHaveRefunds =
-        order.status() == OrderStatus.CANCELLED || !details.creditNotes().isEmpty();
-    model.addAttribute("refunded", mayHaveRefunds ? orders.refunded(order) : Refunded.NOTHING);
+    model.addAttribute("money", orders.payments(order));
     return "order";
   }
 
