@@ -13,10 +13,10 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.payment.Transfer;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.RefundHandler;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.payment.UnknownPaymentException;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.Totals;
@@ -174,12 +174,7 @@ final class AmountsDuePageTest {
     OrderId right = orders.place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow().id();
     Money amount = PRICE;
     payments.recordTransfer(wrong, "SEPA-7", amount).orElseThrow();
-    assertThat(
-            payments
-                .recordTransfer(right, "SEPA-7", amount)
-                .rejection()
-                .orElseThrow()
-                .message())
+    assertThat(payments.recordTransfer(right, "SEPA-7", amount).rejection().orElseThrow().message())
         .contains("debts.md#a-payment-that-was-recorded-wrongly");
 
     for (int attempt = 0; attempt < 2; attempt++) {
@@ -219,12 +214,11 @@ final class AmountsDuePageTest {
     // end::prepayment[]
     shop.clock().advance(Duration.ofDays(9));
     engine.maintenance().runOnce().orElseThrow();
-    String statementLineId = "2026-0042";
+    String bankTransactionId = "2026-0042";
     Money amount = order.toPay();
 
     // tag::transfer[]
-    var transfer = PaymentEvent.received("manual-" + statementLineId, amount);
-    payments.record(OrderId.of(reference), transfer).orElseThrow();
+    payments.recordTransfer(OrderId.of(reference), bankTransactionId, amount).orElseThrow();
     // end::transfer[]
 
     assertThat(orders.find(order.id()).orElseThrow().state())
