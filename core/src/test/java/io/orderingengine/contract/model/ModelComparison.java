@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * difference between them.
  */
 final class ModelComparison {
-  private static final Instant START = Instant.parse("2026-03-01T10:00:00.123456Z");
+  static final Instant START = Instant.parse("2026-03-01T10:00:00.123456Z");
   private static final Duration UNPAID_FOR = Duration.ofMinutes(30);
 
   private final Supplier<StoreFixture> stores;
@@ -154,7 +154,7 @@ final class ModelComparison {
   private static List<String> rows(
       StoreFixture fixture, OrderingEngine engine, EngineDriver driver) {
     engine.close();
-    return StoreRowFormatter.of(fixture.open().queries(), driver.numbers());
+    return StoreRowFormatter.of(fixture.open().queries(), driver.numbers(), SequenceDrift::remove);
   }
 
   private Optional<String> difference(

@@ -14,6 +14,7 @@ import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.Rejection;
 import java.lang.reflect.RecordComponent;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
@@ -55,7 +56,10 @@ final class RejectionFormatter {
 
   private Object fact(RecordComponent component, Rejection reason) {
     try {
-      return withEntityNumber(component.getAccessor().invoke(reason));
+      Object fact = component.getAccessor().invoke(reason);
+      return component.getName().equals("shippedAt") && fact instanceof Instant time
+          ? SequenceDrift.remove(time)
+          : withEntityNumber(fact);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

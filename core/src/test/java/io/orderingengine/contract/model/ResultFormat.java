@@ -1,7 +1,5 @@
 package io.orderingengine.contract.model;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -36,17 +34,9 @@ final class ResultFormat {
 
   /** Formats a row or a result as its kind followed by its values, with "-" for null. */
   static String line(String what, Object... facts) {
-    return what + Arrays.stream(facts).map(fact -> " " + text(fact)).collect(Collectors.joining());
-  }
-
-  /**
-   * Drops a time's microseconds, which give an order's changes their sequence while the model's
-   * clock stands. {@code BooksContract} tests that sequence.
-   */
-  private static Object text(Object fact) {
-    if (fact instanceof Instant time) {
-      return time.truncatedTo(ChronoUnit.MILLIS);
-    }
-    return fact == null ? "-" : fact;
+    return what
+        + Arrays.stream(facts)
+            .map(fact -> " " + (fact == null ? "-" : fact))
+            .collect(Collectors.joining());
   }
 }

@@ -213,7 +213,7 @@ public final class SerializabilityChecker {
       return rejectedCommit;
     }
     var replay = new Replay(order);
-    List<String> rows = withoutEvents(StoreRowFormatter.of(queries, replay.order));
+    List<String> rows = withoutEvents(StoreRowFormatter.of(queries, replay.order, time -> time));
     List<String> expected = withoutEvents(replay.model.lines());
     if (!rows.equals(expected)) {
       List<String> more = new ArrayList<>(rows);

@@ -18,11 +18,13 @@ import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,15 +35,24 @@ final class StoreRowFormatter {
 
   private final StoreQueries queries;
   private final EntityNumbers numbers;
+  private final UnaryOperator<Instant> withoutDrift;
   private final List<String> lines = new ArrayList<>();
 
-  private StoreRowFormatter(StoreQueries queries, EntityNumbers numbers) {
+  private StoreRowFormatter(
+      StoreQueries queries, EntityNumbers numbers, UnaryOperator<Instant> withoutDrift) {
     this.queries = queries;
     this.numbers = numbers;
+    this.withoutDrift = withoutDrift;
   }
 
-  static List<String> of(StoreQueries queries, EntityNumbers numbers) {
-    var rows = new StoreRowFormatter(queries, numbers);
+  /**
+   * Returns the sorted lines.
+   *
+   * @param withoutDrift converts the times that an order's sequence may move
+   */
+  static List<String> of(
+      StoreQueries queries, EntityNumbers numbers, UnaryOperator<Instant> withoutDrift) {
+    var rows = new StoreRowFormatter(queries, numbers, withoutDrift);
     rows.readUsers();
     rows.readCatalog();
     rows.readCoupons();
@@ -86,6 +97,10 @@ final class StoreRowFormatter {
     return id == null ? null : (Long) numbers.number(kind, id);
   }
 
+  private Instant sequenced(Instant time) {
+    return time == null ? null : withoutDrift.apply(time);
+  }
+
   private void readUsers() {
     add(
         Table.USERS,
@@ -106,7 +121,7 @@ final class StoreRowFormatter {
                 number(Kind.USER, b.userId()),
                 b.balance(),
                 b.createdAt(),
-                b.modifiedAt()));
+                sequenced(b.modifiedAt())));
     add(
         Table.BALANCE_HISTORIES,
         h ->
@@ -117,7 +132,7 @@ final class StoreRowFormatter {
                 h.amount(),
                 number(Kind.ISSUED, h.issuedCouponId()),
                 number(Kind.ORDER, h.orderId()),
-                h.createdAt()));
+                sequenced(h.createdAt())));
   }
 
   private void readCatalog() {
@@ -143,7 +158,7 @@ final class StoreRowFormatter {
                 number(Kind.OPTION, a.productDetailId()),
                 a.units(),
                 number(Kind.ORDER, a.orderId()),
-                a.createdAt()));
+                a.orderId() == null ? a.createdAt() : sequenced(a.createdAt())));
   }
 
   private String option(ProductOptionRow o) {
@@ -160,7 +175,7 @@ final class StoreRowFormatter {
         o.itemName(),
         o.externalId(),
         o.createdAt(),
-        o.modifiedAt());
+        sequenced(o.modifiedAt()));
   }
 
   private void readCoupons() {
@@ -182,7 +197,7 @@ final class StoreRowFormatter {
         c.usableUntil(),
         c.externalId(),
         c.createdAt(),
-        c.modifiedAt());
+        sequenced(c.modifiedAt()));
   }
 
   private Call.Terms terms(CouponRow c) {
@@ -209,9 +224,9 @@ final class StoreRowFormatter {
         number(Kind.USER, i.userId()),
         number(Kind.COUPON, i.couponId()),
         i.status(),
-        i.usedAt(),
+        sequenced(i.usedAt()),
         i.expiredAt(),
-        i.createdAt());
+        sequenced(i.createdAt()));
   }
 
   private void readOrders() {
@@ -260,8 +275,8 @@ final class StoreRowFormatter {
                 number(Kind.ORDER, p.orderId()),
                 p.received(),
                 p.isRefused(),
-                p.createdAt(),
-                p.modifiedAt()));
+                sequenced(p.createdAt()),
+                sequenced(p.modifiedAt())));
   }
 
   /** Adds a line for each key, and omits the empty rows that removed keys leave. */
@@ -282,7 +297,7 @@ final class StoreRowFormatter {
         orZero(r.balanceAmount()),
         orZero(r.releasedAmount()),
         orZero(r.deductedAmount()),
-        r.createdAt());
+        sequenced(r.createdAt()));
   }
 
   private static long orZero(Long amount) {
@@ -341,11 +356,11 @@ final class StoreRowFormatter {
         orZero(o.deductedAmount()),
         o.externalId(),
         o.expiresAt(),
-        o.acceptedAt(),
-        o.shippedAt(),
+        sequenced(o.acceptedAt()),
+        sequenced(o.shippedAt()),
         numbers.version(o.version()),
-        o.createdAt(),
-        o.modifiedAt());
+        sequenced(o.createdAt()),
+        sequenced(o.modifiedAt()));
   }
 
   private static Long chosenBalancePart(OrderRow o) {
@@ -360,10 +375,10 @@ final class StoreRowFormatter {
         number(Kind.ORDER, p.orderId()),
         p.status(),
         p.amount(),
-        p.paidAt(),
+        sequenced(p.paidAt()),
         p.reference(),
-        p.createdAt(),
-        p.modifiedAt());
+        sequenced(p.createdAt()),
+        sequenced(p.modifiedAt()));
   }
 
   private String event(EventRow e) {
@@ -374,7 +389,13 @@ final class StoreRowFormatter {
         e.userId() == 0 ? (Long) 0L : number(Kind.USER, e.userId()),
         e.amount(),
         numbers.version(e.version()),
-        e.createdAt());
+        isSequenced(e.type()) ? sequenced(e.createdAt()) : e.createdAt());
+  }
+
+  private static boolean isSequenced(EventType type) {
+    return subject(type) == Kind.ORDER
+        || type == EventType.COUPON_ISSUED
+        || type.name().startsWith("BALANCE_");
   }
 
   private static Kind subject(EventType type) {
