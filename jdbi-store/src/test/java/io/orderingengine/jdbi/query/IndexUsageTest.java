@@ -344,15 +344,15 @@ class IndexUsageTest {
     @Override
     public void seen(String sql, List<StatementRecorder.RecordedParameter> arguments)
         throws SQLException {
-      // MySQL's EXPLAIN evaluates the marker's guard, which fails once the commit has run.
-      if (!sql.contains(prefix)
-          || sql.startsWith("UPDATE " + prefix + "commit_marker AS t FORCE")) {
+      if (!sql.contains(prefix)) {
         return;
       }
       // H2 cannot explain a CALL, but plans its subqueries as in a SELECT.
       String bare =
           sql.replaceFirst("^SET STATEMENT .*? FOR ", "").replaceFirst("^CALL ", "SELECT ");
-      try (PreparedStatement explain = connection.prepareStatement("EXPLAIN " + bare)) {
+      // MySQL's EXPLAIN evaluates the marker's guard. The commit has run, so use the next number.
+      String next = bare.replace("t.transaction_number < ", "t.transaction_number < 1 + ");
+      try (PreparedStatement explain = connection.prepareStatement("EXPLAIN " + next)) {
         arguments.forEach(argument -> argument.set(explain));
         try (ResultSet plan = explain.executeQuery()) {
           while (plan.next()) {
@@ -430,6 +430,7 @@ class IndexUsageTest {
       assertThat(plans)
           .filteredOn(access -> access.locks() && access.isForRealTable())
           .hasSizeGreaterThan(30)
+          .anyMatch(access -> access.sql().startsWith("UPDATE indexes_commit_marker"))
           .allMatch(Access::isByPrimaryKey);
     }
   }
