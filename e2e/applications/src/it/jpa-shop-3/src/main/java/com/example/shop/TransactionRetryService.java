@@ -37,7 +37,7 @@ public class TransactionRetryService {
         RecoverableDataAccessException.class,
         org.hibernate.TransactionException.class
       },
-      maxAttempts = 10,
+      maxAttempts = 20,
       backoff = @Backoff(delay = 10, maxDelay = 500))
   @Transactional
   // end::retryOnBoot3[]

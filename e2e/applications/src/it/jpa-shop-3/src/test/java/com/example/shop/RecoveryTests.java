@@ -37,7 +37,7 @@ class RecoveryTests {
 
     assertThatThrownBy(() -> retries.byAnnotation(work))
         .isInstanceOf(ResponseStatusException.class);
-    assertThat(attempts).hasValue(10);
+    assertThat(attempts).hasValue(20);
   }
 
   @Test

@@ -34,7 +34,7 @@ public class TransactionRetryService {
         RecoverableDataAccessException.class,
         org.hibernate.TransactionException.class
       },
-      maxRetries = 9,
+      maxRetries = 19,
       delay = 100,
       jitter = 400)
   @Transactional

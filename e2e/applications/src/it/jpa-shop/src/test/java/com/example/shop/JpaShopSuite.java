@@ -425,19 +425,19 @@ abstract class JpaShopSuite {
 
   @Test
   void concurrentShipmentsAllSucceedAtReadCommitted() throws Exception {
-    assertAllShip(20, (order, key) -> warehouse.ship(order, NewShipment.of(mug, 1), key));
+    assertAllShip((order, key) -> warehouse.ship(order, NewShipment.of(mug, 1), key));
   }
 
-  /** Each round has a winner, so ten attempts are enough for ten parcels, however slow they are. */
+  /** A parcel loses at most one attempt to each other parcel, however slow the machine is. */
   @Test
   void concurrentShipmentsAllSucceedWithRetries() throws Exception {
-    assertAllShip(10, (order, key) -> retries.byAnnotation(() -> shipOne(order, key)));
+    assertAllShip((order, key) -> retries.byAnnotation(() -> shipOne(order, key)));
   }
 
-  private void assertAllShip(int parcels, BiConsumer<OrderId, String> ship) throws Exception {
-    OrderId order = paidOrder(parcels);
+  private void assertAllShip(BiConsumer<OrderId, String> ship) throws Exception {
+    OrderId order = paidOrder(20);
     CompletableFuture<?>[] all =
-        IntStream.range(0, parcels)
+        IntStream.range(0, 20)
             .mapToObj(
                 i ->
                     CompletableFuture.runAsync(
@@ -446,7 +446,7 @@ abstract class JpaShopSuite {
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(all).get(1, TimeUnit.MINUTES);
 
-    assertThat(engine.orders().shipments(order)).hasSize(parcels);
+    assertThat(engine.orders().shipments(order)).hasSize(20);
   }
 
   @Test
