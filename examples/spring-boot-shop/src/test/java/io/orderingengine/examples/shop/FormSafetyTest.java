@@ -81,6 +81,12 @@ final class FormSafetyTest extends StorefrontFixture {
   }
 
   @Test
+  void longLoginNameIsNotSentToTheDatabase() {
+    assertThat(accountQueriesOfLogin("nobody@example.com")).isPositive();
+    assertThat(accountQueriesOfLogin(LONG)).isZero();
+  }
+
+  @Test
   void longFieldIsMarked() {
     add(plate, 1);
     Tab cart = browser.post("/store/cart/code", Map.of("code", LONG));
@@ -107,6 +113,23 @@ final class FormSafetyTest extends StorefrontFixture {
     Map<String, String> form = new HashMap<>(typed);
     form.putAll(browser.get("/store/sign-up").hiddenFields());
     return form;
+  }
+
+  private int accountQueriesOfLogin(String name) {
+    JdbcClient database = shop.bean(JdbcClient.class);
+    Map<String, String> form = withToken(Map.of("name", name, "password", PASSWORD));
+    database.sql("SET QUERY_STATISTICS TRUE").update();
+    try {
+      assertThat(browser.postOnly("/store/login", form).status()).isIn(200, 400);
+      return database
+          .sql(
+              "SELECT COUNT(*) FROM information_schema.query_statistics WHERE sql_statement LIKE ?")
+          .param("%FROM account %")
+          .query(Integer.class)
+          .single();
+    } finally {
+      database.sql("SET QUERY_STATISTICS FALSE").update();
+    }
   }
 
   private static int largestAttribute() {
