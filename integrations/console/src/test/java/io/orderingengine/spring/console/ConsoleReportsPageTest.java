@@ -44,7 +44,7 @@ final class ConsoleReportsPageTest {
     assertThat(ConsoleFixture.textOf(page))
         .contains(
             "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks and corrections|$5.00|Recovered|$0.00|Net sales incl. tax|$63.00|",
-            "|Balance|Providers|Sales|$38.00|$40.00|",
+            "|Balance|Cards and transfers|Sales|$38.00|$40.00|",
             "|Chargebacks and corrections|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales incl. tax|$28.00|$35.00|",
             "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|2026-03-03|0|",
             "|2026-03-02|1|$38.00|",
@@ -86,10 +86,10 @@ final class ConsoleReportsPageTest {
     assertThat(shop.page("reports.csv" + PERIOD).replace("\"", "").lines())
         .containsExactly(
             (char) 0xFEFF
-                + "Date (Asia/Seoul),Paid orders,Sales,Sales (Balance),Sales (Providers),Discounts,Fees,"
-                + "Refunds,Refunds (Balance),Refunds (Providers),Chargebacks and corrections,"
-                + "Recovered,Recovered (Balance),Recovered (Providers),"
-                + "Net sales,Net sales (Balance),Net sales (Providers),Waived,"
+                + "Date (Asia/Seoul),Paid orders,Sales,Sales (Balance),Sales (Cards and transfers),Discounts,Fees,"
+                + "Refunds,Refunds (Balance),Refunds (Cards and transfers),Chargebacks and corrections,"
+                + "Recovered,Recovered (Balance),Recovered (Cards and transfers),"
+                + "Net sales,Net sales (Balance),Net sales (Cards and transfers),Waived,"
                 + "Charges collected,Charges refunded,Not allocated to items,"
                 + "Opening balances,Top-ups,Net store credit,Returned by orders,Spent on orders,"
                 + "Withdrawals,Closing balances",

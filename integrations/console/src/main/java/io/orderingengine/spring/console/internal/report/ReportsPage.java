@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock, Semaphore turn)
     implements ConsolePage {
   private static final List<TotalsColumn> FIGURES = List.of(TotalsColumn.values());
-  private static final List<Message> PARTS = List.of(Message.BALANCE, Message.PROVIDERS);
+  private static final List<Message> PARTS = List.of(Message.BALANCE, Message.CARDS_AND_TRANSFERS);
 
   public ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock) {
     this(engine, reads, clock, new Semaphore(1, /* fair= */ true));

@@ -36,7 +36,8 @@ enum TotalsColumn {
 
   /**
    * Returns this column's amount in two parts: the part that went through customer balances, and
-   * the part that went through payment providers. Returns an empty list if the column is not split.
+   * the part that went through providers or transfers. Returns an empty list if the column is not
+   * split.
    */
   List<Money> parts(Totals totals) {
     return figure.apply(totals) instanceof Amounts amounts
