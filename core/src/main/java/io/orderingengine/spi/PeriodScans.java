@@ -34,6 +34,25 @@ record PeriodScans(TableScans scans, Instant from, Instant before) {
     return RowIds.of(ids.flatMapToLong(each -> each).toArray());
   }
 
+  RowIds ordersWithUnpaidShipments() {
+    Stream<LongStream> ids =
+        Stream.of(
+            scans
+                .all(Table.ORDERS)
+                .filter(row -> row.acceptedAt() != null && includes(row.shippedAt()))
+                .mapToLong(OrderRow::id),
+            scans
+                .all(Table.SHIPMENT_ITEMS)
+                .filter(row -> includes(row.createdAt()))
+                .mapToLong(ShipmentItemRow::orderId),
+            scans
+                .all(Table.PAYMENTS)
+                .filter(
+                    row -> row.status() == PaymentStatus.CANCELLED && includes(row.modifiedAt()))
+                .mapToLong(PaymentRow::orderId));
+    return RowIds.of(ids.flatMapToLong(each -> each).toArray());
+  }
+
   private List<OrderChangeRow> changes() {
     return scans.all(Table.ORDER_CHANGES).filter(row -> includes(row.createdAt())).toList();
   }

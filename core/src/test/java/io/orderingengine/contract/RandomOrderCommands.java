@@ -111,7 +111,7 @@ final class RandomOrderCommands {
 
   private Parcel shipLines(Map<Line, Long> units, boolean isMistake) {
     String key = "parcel-" + order.id + "-" + order.parcels.size();
-    var parcel = new NewShipment(items(units), random.nextBoolean() ? key : null, false);
+    var parcel = new NewShipment(items(units), random.nextBoolean() ? key : null, false, false);
     Shipment shipment = orders.ship(order.id, parcel, key).orElseThrow();
     if (random.nextInt(4) == 0) {
       assertThat(orders.ship(order.id, parcel, key).orElseThrow()).isEqualTo(shipment);

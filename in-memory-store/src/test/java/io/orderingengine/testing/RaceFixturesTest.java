@@ -129,7 +129,9 @@ final class RaceFixturesTest {
         order.state(),
         order.refundedAmount(),
         order.heldFromBalance(),
-        order.heldFromProviders());
+        order.heldFromProviders(),
+        order.holds(),
+        order.termDays());
   }
 
   @Test

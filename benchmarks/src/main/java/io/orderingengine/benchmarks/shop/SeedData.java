@@ -256,7 +256,9 @@ public record SeedData(int users, int skus, int issued, int orders) {
                 0L,
                 false,
                 /* ownDiscount= */ null,
-                /* openPayments= */ null))
+                /* openPayments= */ null,
+/* holds= */ null,
+/* termDays= */ null))
         .insert(
             Table.ORDER_ITEMS,
             new OrderItemRow(
@@ -275,7 +277,8 @@ public record SeedData(int users, int skus, int issued, int orders) {
                 null,
                 /* ownDiscount= */ null,
                 /* shipped= */ null,
-                /* returned= */ null))
+                /* returned= */ null,
+/* checkoutTax= */ null))
         .insert(
             Table.PAYMENTS, new PaymentRow(id, id, PaymentStatus.PAID, 0, TIME, null, TIME, TIME))
         .insert(

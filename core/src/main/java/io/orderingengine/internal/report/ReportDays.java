@@ -69,4 +69,8 @@ public record ReportDays(List<LocalDate> dates, List<Instant> bounds) {
     }
     return day;
   }
+
+  boolean includes(Instant time) {
+    return !time.isBefore(start()) && time.isBefore(end());
+  }
 }

@@ -421,6 +421,8 @@ final class StoreRowFormatter {
           ORDER_SHIPMENT_VOIDED,
           ORDER_EXCHANGED,
           ORDER_REOPENED,
+          ORDER_HELD,
+          ORDER_RELEASED,
           ORDER_METADATA_CHANGED,
           ORDER_MONEY_CHANGED,
           ORDER_ACCEPTED ->

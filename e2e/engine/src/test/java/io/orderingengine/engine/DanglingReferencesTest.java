@@ -90,7 +90,7 @@ class DanglingReferencesTest {
             null,
             false,
             null,
-            null);
+            null, null, null);
     store.commit(
         Changes.builder()
             .insert(Table.ORDERS, order)
@@ -113,7 +113,7 @@ class DanglingReferencesTest {
                     null,
                     null,
                     null,
-                    null))
+                    null, null))
             .build());
     return id;
   }

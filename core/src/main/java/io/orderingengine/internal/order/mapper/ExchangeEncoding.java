@@ -86,6 +86,7 @@ public final class ExchangeEncoding {
         /* charge= */ null,
         /* ownDiscount= */ null,
         /* shipped= */ 0L,
-        /* returned= */ 0L);
+        /* returned= */ 0L,
+        /* checkoutTax= */ null);
   }
 }

@@ -20,6 +20,7 @@ import io.orderingengine.spi.ShipmentItemRow;
 import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ExchangeEncodingTest {
@@ -35,7 +36,23 @@ class ExchangeEncodingTest {
     assertThat(rows.rows().items().get(1))
         .isEqualTo(
             new OrderItemRow(
-                100, ORDER, CUP.value(), 0, 2, 0, 0, 0, NOW, NOW, "Cup", null, null, null, 0L, 0L));
+                100,
+                ORDER,
+                CUP.value(),
+                0,
+                2,
+                0,
+                0,
+                0,
+                NOW,
+                NOW,
+                "Cup",
+                null,
+                null,
+                null,
+                0L,
+                0L,
+                null));
     assertThat(rows.exchanges())
         .containsExactly(new Exchange(101, MUG_LINE, 100, 2, Money.of(2_000), NOW));
   }
@@ -68,7 +85,7 @@ class ExchangeEncodingTest {
   void onlyOrderWithFreeItemizedItemMayHaveExchanges() {
     assertThat(ExchangeEncoding.arePossible(paidByCard().exchangeMugsForCups(1).rows())).isTrue();
     TestRows returned =
-        paidByCard().change(o -> o.ship(NewShipment.ofRest())).takeBack(toStock(MUG, 1));
+        paidByCard().change(o -> o.ship(NewShipment.ofRest(), Map.of())).takeBack(toStock(MUG, 1));
     assertThat(ExchangeEncoding.arePossible(returned.rows())).isFalse();
   }
 

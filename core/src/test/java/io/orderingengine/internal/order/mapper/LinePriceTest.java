@@ -42,6 +42,7 @@ class LinePriceTest {
               charge,
               null,
               null,
+              null,
               null);
       var rows = new OrderRows(order.order(), List.of(item), order.payment());
       Line line = OrderDecoder.goods(rows, List.of()).line(MUG_LINE);

@@ -15,6 +15,7 @@ import io.orderingengine.internal.order.model.Units;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.spi.ShipmentItemRow;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ShippingEncodingTest {
@@ -41,7 +42,8 @@ class ShippingEncodingTest {
 
   @Test
   void parcelAndEveryLaterShipmentAreItemized() {
-    TestRows rows = paidByCard().change(o -> o.ship(NewShipment.of(MUG, 1).reference("1Z9")));
+    TestRows rows =
+        paidByCard().change(o -> o.ship(NewShipment.of(MUG, 1).reference("1Z9"), Map.of()));
     assertThat(rows.order().shippedAt()).isNull();
     assertColumns(rows, 1L, 0L, new Units(3, 1, 0, 0, 0));
     assertColumns(rows.ship(), 3L, 0L, new Units(3, 3, 0, 0, 0));
@@ -74,7 +76,9 @@ class ShippingEncodingTest {
   @Test
   void voidedShipmentKeepsItsRow() {
     TestRows rows =
-        paidByCard().change(o -> o.ship(NewShipment.ofRest())).change(o -> o.voidShipment(100));
+        paidByCard()
+            .change(o -> o.ship(NewShipment.ofRest(), Map.of()))
+            .change(o -> o.voidShipment(100));
     assertThat(rows.order().shippedAt()).isNull();
     assertThat(rows.shipmentRows()).containsExactly(mugs(100, 100, 3, null, NOW));
     assertColumns(rows, 0L, 0L, new Units(3, 0, 0, 0, 0));

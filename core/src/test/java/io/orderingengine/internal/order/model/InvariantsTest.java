@@ -28,6 +28,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -160,7 +161,7 @@ class InvariantsTest {
             o -> o.record(PaymentEvent.received(event, amount)),
             o -> o.record(PaymentEvent.reversed(CARD, event, amount)),
             o -> o.record(PaymentEvent.reinstated(CARD, event, amount)),
-            o -> o.ship(NewShipment.of(option, 1)),
+            o -> o.ship(NewShipment.of(option, 1), Map.of()),
             o -> o.voidShipment(1),
             o -> o.refund(amount),
             o -> o.waive(amount),

@@ -40,7 +40,7 @@ class PayingTest {
     TestOrder order = placed().accepts(SalesOrder::pay);
     assertThat(order.onBalance()).containsExactly(new Debit(3_000));
     assertThat(order.facts().lifecycle())
-        .isEqualTo(new Lifecycle(PAID, false, DEADLINE, null, NOW, null));
+        .isEqualTo(new Lifecycle(PAID, false, DEADLINE, null, NOW, null, Holds.NONE, null));
     assertThat(order.state()).isEqualTo(AWAITING_SHIPMENT);
     assertThat(order.facts().paymentStatus()).isEqualTo(PaymentStatus.PAID);
     assertThat(order.due()).isZero();

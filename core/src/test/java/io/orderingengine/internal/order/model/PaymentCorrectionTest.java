@@ -59,7 +59,15 @@ class PaymentCorrectionTest {
     assertOwes(order, OrderState.AWAITING_PAYMENT, 1);
     assertThat(order.facts().lifecycle())
         .isEqualTo(
-            new Lifecycle(OrderStatus.PLACED, false, DEADLINE.plusSeconds(90), null, null, null));
+            new Lifecycle(
+                OrderStatus.PLACED,
+                false,
+                DEADLINE.plusSeconds(90),
+                null,
+                null,
+                null,
+                Holds.NONE,
+                null));
     assertThat(paid().at(NOW.minusSeconds(9)).accepts(correctTo(0)).facts().lifecycle().deadline())
         .isEqualTo(DEADLINE);
   }

@@ -27,6 +27,7 @@ import io.orderingengine.order.ShipmentNotFound;
 import io.orderingengine.order.ShipmentNotVoidable;
 import io.orderingengine.order.TooManyShipped;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ShippingTest {
@@ -56,7 +57,9 @@ class ShippingTest {
   void onlyPaidOrAcceptedOrderShips() {
     placed()
         .rejects(SalesOrder::ship, new NotShippable(ID, PLACED))
-        .rejects(o -> o.ship(NewShipment.ofRest().alreadyLeft()), new NotShippable(ID, PLACED));
+        .rejects(
+            o -> o.ship(NewShipment.ofRest().alreadyLeft(), Map.of()),
+            new NotShippable(ID, PLACED));
     placed()
         .invoiced()
         .cancelled()
@@ -76,7 +79,7 @@ class ShippingTest {
     placed()
         .paidByCard()
         .shipped()
-        .rejects(o -> o.ship(NewShipment.ofRest()), new NotShippable(ID, PAID));
+        .rejects(o -> o.ship(NewShipment.ofRest(), Map.of()), new NotShippable(ID, PAID));
   }
 
   @Test
@@ -88,12 +91,12 @@ class ShippingTest {
   @Test
   void onlyLastParcelCompletesOrder() {
     TestOrder order = placed(mugs(3), bowls(1)).paidByCard();
-    order.accepts(o -> o.ship(NewShipment.of(MUG, 1).reference("1Z9")));
+    order.accepts(o -> o.ship(NewShipment.of(MUG, 1).reference("1Z9"), Map.of()));
     assertThat(order.change()).isEqualTo(ChangeType.SHIPPED_PARCEL);
     assertThat(order.state()).isEqualTo(AWAITING_SHIPMENT);
     assertThat(order.facts().unitsToShip()).isEqualTo(3);
 
-    order.at(LATER).accepts(o -> o.ship(NewShipment.ofRest()));
+    order.at(LATER).accepts(o -> o.ship(NewShipment.ofRest(), Map.of()));
     assertThat(order.facts().goods().shippedAt()).isEqualTo(LATER);
     assertThat(order.shipments())
         .containsExactly(
@@ -108,9 +111,11 @@ class ShippingTest {
         .paidByCard()
         .ships(MUG, 1)
         .rejects(
-            o -> o.ship(NewShipment.of(MUG, 2).item(MUG, 1)), new TooManyShipped(ID, MUG, 3, 2))
+            o -> o.ship(NewShipment.of(MUG, 2).item(MUG, 1), Map.of()),
+            new TooManyShipped(ID, MUG, 3, 2))
         .rejects(
-            o -> o.ship(NewShipment.of(MUG, 1).item(BOWL, 1)), new TooManyShipped(ID, BOWL, 1, 0));
+            o -> o.ship(NewShipment.of(MUG, 1).item(BOWL, 1), Map.of()),
+            new TooManyShipped(ID, BOWL, 1, 0));
   }
 
   @Test
@@ -120,8 +125,8 @@ class ShippingTest {
             .paidByCard()
             .chargedBack(3_000)
             .rejects(SalesOrder::ship, new NotShippable(ID, PAID))
-            .rejects(o -> o.ship(NewShipment.ofRest()), new NotShippable(ID, PAID))
-            .accepts(o -> o.ship(NewShipment.ofRest().alreadyLeft()));
+            .rejects(o -> o.ship(NewShipment.ofRest(), Map.of()), new NotShippable(ID, PAID))
+            .accepts(o -> o.ship(NewShipment.ofRest().alreadyLeft(), Map.of()));
     assertThat(order.due()).isEqualTo(3_000);
     assertThat(order.state()).isEqualTo(PAYMENT_REVERSED);
     assertThat(order.facts().unitsToShip()).isZero();

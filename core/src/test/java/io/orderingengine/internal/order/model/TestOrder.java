@@ -29,6 +29,7 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -105,7 +106,7 @@ final class TestOrder {
         new OrderFacts(
             ID,
             USER,
-            new Lifecycle(PLACED, false, DEADLINE, null, null, null),
+            new Lifecycle(PLACED, false, DEADLINE, null, null, null, Holds.NONE, null),
             new Goods(List.of(lines), List.of(), null),
             new Pricing(total - discount, discount, 0L, null),
             new Refunds(0, 0, 0, Deduction.WAIVER),
@@ -160,7 +161,7 @@ final class TestOrder {
 
   /** Ships a parcel. Shipments are numbered from 1. */
   TestOrder ships(ProductOptionId option, long units) {
-    return accepts(o -> o.ship(NewShipment.of(option, units)));
+    return accepts(o -> o.ship(NewShipment.of(option, units), Map.of()));
   }
 
   TestOrder cancelled() {

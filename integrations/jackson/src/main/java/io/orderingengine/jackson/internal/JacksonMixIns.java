@@ -1,5 +1,7 @@
 package io.orderingengine.jackson.internal;
 
+import io.orderingengine.report.ProductSales;
+import io.orderingengine.report.SalesFigures;
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.DELEGATING;
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.PROPERTIES;
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
@@ -90,6 +92,8 @@ public final class JacksonMixIns {
           entry(ProductMatch.class, ProductMatchMixIn.class),
           entry(OrderDetails.class, OrderDetailsMixIn.class),
           entry(TaxTotals.class, TaxTotalsMixIn.class),
+          entry(SalesFigures.class, SalesFiguresMixIn.class),
+          entry(ProductSales.class, ProductSalesMixIn.class),
           entry(PeriodBalances.class, PeriodBalancesMixIn.class),
           entry(BalanceTotals.class, BalanceTotalsMixIn.class),
           entry(JournalLine.class, JournalLineMixIn.class),
@@ -457,5 +461,18 @@ public final class JacksonMixIns {
 
     @JsonProperty(access = READ_ONLY)
     Money net();
+  }
+
+  private interface SalesFiguresMixIn {
+    @JsonProperty(access = READ_ONLY)
+    Money gross();
+
+    @JsonProperty(access = READ_ONLY)
+    Money net();
+  }
+
+  private interface ProductSalesMixIn {
+    @JsonProperty(access = READ_ONLY)
+    SalesFigures total();
   }
 }

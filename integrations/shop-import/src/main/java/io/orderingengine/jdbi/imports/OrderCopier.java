@@ -181,7 +181,9 @@ final class OrderCopier {
         couponId,
         /* isExpired= */ false,
         /* ownDiscount= */ null,
-        /* openPayments= */ null);
+        /* openPayments= */ null,
+        /* holds= */ null,
+        /* termDays= */ null);
   }
 
   /** Returns the amount if it is positive, otherwise null. */

@@ -259,7 +259,8 @@ final class SourceOrder {
               charge == 0 ? null : (Long) charge,
               /* ownDiscount= */ null,
               /* shipped= */ null,
-              /* returned= */ null));
+              /* returned= */ null,
+              /* checkoutTax= */ null));
     }
     return rows;
   }

@@ -1,0 +1,177 @@
+package io.orderingengine.internal.report;
+
+import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.order.model.Goods;
+import io.orderingengine.internal.order.model.NoteAmounts;
+import io.orderingengine.internal.order.model.ReturnedLine;
+import io.orderingengine.internal.report.SalesRows.Other;
+import io.orderingengine.internal.report.SalesRows.RowName;
+import io.orderingengine.order.OrderTax;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.order.TaxedAmount;
+import io.orderingengine.report.SalesFigures;
+import io.orderingengine.support.Shares;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds one order's part of a period to the sales by product. All its money is first unallocated, as
+ * {@link OrderTaxes} reports it. Its lines and credit notes then only move money between rows, so
+ * the rows always add up. Single-use; not thread-safe.
+ */
+final class OrderSales {
+  private final MoneyWalk walk;
+  private final ReportDays period;
+  private final SalesRows report;
+  private final @Nullable OrderTax tax;
+  private final OrderedSales ordered;
+
+  /** The options and the fee after the credit notes so far, whether the order counts or not. */
+  private final SalesRows rows = new SalesRows();
+
+  /** Whether the order counts as a sale, so that its rows are allocated. */
+  private boolean counts;
+
+  /** One line of a credit note. */
+  private record Part(RowName key, long units, long amount, @Nullable TaxedAmount taxed) {}
+
+  OrderSales(MoneyWalk walk, ReportDays period, SalesRows report) {
+    this.walk = walk;
+    this.period = period;
+    this.report = report;
+    tax = walk.notes().taxWithReductions();
+    ordered = new OrderedSales(walk.order(), tax == null ? null : tax.order());
+    ordered
+        .exact()
+        .forEach((key, row) -> rows.add(key, key == Other.UNALLOCATED ? SalesFigures.ZERO : row));
+  }
+
+  /** Takes out what the store's sums have counted, because {@link #add} counts the sale itself. */
+  void subtractSummed() {
+    Instant paidAt = walk.order().rows().payment().paidAt();
+    if (paidAt != null && period.includes(paidAt)) {
+      ordered.summedByStore().forEach(report::subtract);
+    }
+  }
+
+  void add() {
+    OrderTaxes.allChanges(walk, (index, time, change) -> addUnallocated(time, change));
+    Instant paidAt = walk.order().rows().payment().paidAt();
+    for (MoneyWalk.Step step : walk.steps()) {
+      Instant time = step.pays() ? Objects.requireNonNull(paidAt) : step.time();
+      step.notes().forEach(note -> apply(note, time));
+      if (counts != (step.totals().orders() > 0)) {
+        counts = !counts;
+        rows.forEach((key, row) -> allocate(key, counts ? row : SalesRows.negated(row), time));
+      }
+    }
+  }
+
+  private void addUnallocated(Instant time, TaxColumns change) {
+    if (period.includes(time)) {
+      report.add(
+          Other.UNALLOCATED,
+          new SalesFigures(
+              0,
+              0,
+              change.sales().total(),
+              change.refunds().total(),
+              change.losses().total(),
+              change.tax()));
+    }
+  }
+
+  private void allocate(RowName key, SalesFigures change, Instant time) {
+    if (period.includes(time)) {
+      report.allocate(key, change);
+    }
+  }
+
+  private void change(RowName key, SalesFigures change, Instant time) {
+    rows.add(key, change);
+    if (counts) {
+      allocate(key, change, time);
+    }
+  }
+
+  /** The part of a note that lowered the amount due lowers the sales, and the rest is refunded. */
+  private void apply(NoteAmounts note, Instant time) {
+    if (note.id() == walk.order().id()) {
+      rows.forEach((key, row) -> change(key, cancellationOf(row), time));
+      return;
+    }
+    List<Part> parts = parts(note);
+    long[] amounts = parts.stream().mapToLong(Part::amount).toArray();
+    long named = LongStream.of(amounts).sum();
+    boolean isUnpaid = note.deducted() > 0;
+    boolean isAllDeducted = isUnpaid && note.deducted() == note.amount();
+    long[] deducted = Shares.of(isAllDeducted ? named : Math.min(named, note.deducted()), amounts);
+    for (int i = 0; i < amounts.length; i++) {
+      Part part = parts.get(i);
+      change(
+          part.key,
+          new SalesFigures(
+              isUnpaid ? -part.units : 0,
+              isUnpaid ? 0 : part.units,
+              Money.of(-deducted[i]),
+              Money.of(part.amount - deducted[i]),
+              Money.ZERO,
+              Money.of(-taxOf(part, rows.get(part.key)))),
+          time);
+    }
+  }
+
+  private static SalesFigures cancellationOf(SalesFigures row) {
+    return new SalesFigures(
+        0,
+        row.unitsSold() - row.unitsReturned(),
+        Money.ZERO,
+        row.gross(),
+        Money.ZERO,
+        row.tax().times(-1));
+  }
+
+  /** Returns the credit note's tax, unless earlier goodwill has capped that line. */
+  private static long taxOf(Part part, SalesFigures row) {
+    long left = row.gross().amount();
+    if (part.amount >= left) {
+      return row.tax().amount();
+    }
+    return part.taxed != null && part.taxed.gross().amount() == part.amount
+        ? part.taxed.tax().amount()
+        : Shares.of(Math.max(0, row.tax().amount()), new long[] {part.amount, left - part.amount})[
+            0];
+  }
+
+  private List<Part> parts(NoteAmounts note) {
+    TaxBreakdown own = tax == null ? null : tax.refunds().get(note.id());
+    List<Part> parts = new ArrayList<>();
+    for (ReturnedLine line : note.lines()) {
+      long amount = line.amount() - note.earlierReduction(line.lineId());
+      parts.add(new Part(optionOf(line.lineId()), line.units(), amount, taxed(own, parts.size())));
+    }
+    note.reductions()
+        .forEach(
+            (line, amount) ->
+                parts.add(new Part(optionOf(line), 0, amount, taxed(own, parts.size()))));
+    if (note.fee() > 0) {
+      parts.add(new Part(Other.FEES, 0, note.fee(), own == null ? null : own.fee()));
+    }
+    return parts;
+  }
+
+  private static @Nullable TaxedAmount taxed(@Nullable TaxBreakdown note, int line) {
+    return note == null ? null : note.lines().get(line);
+  }
+
+  /** A replacement counts for the option that was ordered. */
+  private RowName optionOf(long lineId) {
+    Goods goods = walk.order().facts().goods();
+    return new SalesRows.Option(goods.orderedLineOf(goods.line(lineId)).optionId());
+  }
+}
