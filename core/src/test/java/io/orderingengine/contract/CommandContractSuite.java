@@ -711,6 +711,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class ReportFindings extends ReportFindingsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class InvoiceEnds extends InvoiceEndsContract {
     @Override
     protected StoreFixture newFixture() {

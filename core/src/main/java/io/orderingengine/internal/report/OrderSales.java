@@ -6,6 +6,7 @@ import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.ReturnedLine;
 import io.orderingengine.internal.report.SalesRows.Other;
 import io.orderingengine.internal.report.SalesRows.RowName;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxedAmount;
@@ -37,6 +38,8 @@ final class OrderSales {
   /** Whether the order counts as a sale, so that its rows are allocated. */
   private boolean counts;
 
+  private boolean isPaid;
+
   /** One line of a credit note. */
   private record Part(RowName key, long units, long amount, @Nullable TaxedAmount taxed) {}
 
@@ -62,9 +65,13 @@ final class OrderSales {
   void add() {
     OrderTaxes.allChanges(walk, (index, time, change) -> addUnallocated(time, change));
     Instant paidAt = walk.order().rows().payment().paidAt();
-    for (MoneyWalk.Step step : walk.steps()) {
+    List<MoneyWalk.Step> steps = walk.steps();
+    for (int i = 0; i < steps.size(); i++) {
+      MoneyWalk.Step step = steps.get(i);
       Instant time = step.pays() ? Objects.requireNonNull(paidAt) : step.time();
       step.notes().forEach(note -> apply(note, time));
+      OrderHistoryType type = walk.history().get(i).type();
+      isPaid = type == OrderHistoryType.PAID || (isPaid && type != OrderHistoryType.REOPENED);
       if (counts != (step.totals().orders() > 0)) {
         counts = !counts;
         rows.forEach((key, row) -> allocate(key, counts ? row : SalesRows.negated(row), time));
@@ -108,7 +115,7 @@ final class OrderSales {
     List<Part> parts = parts(note);
     long[] amounts = parts.stream().mapToLong(Part::amount).toArray();
     long named = LongStream.of(amounts).sum();
-    boolean isUnpaid = note.deducted() > 0;
+    boolean isUnpaid = note.amount() == 0 ? !isPaid : note.deducted() > 0;
     boolean isAllDeducted = isUnpaid && note.deducted() == note.amount();
     long[] deducted = Shares.of(isAllDeducted ? named : Math.min(named, note.deducted()), amounts);
     for (int i = 0; i < amounts.length; i++) {
