@@ -168,6 +168,30 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Holds extends HoldsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class SalesByProduct extends SalesByProductContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class Invoices extends InvoicesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class MissingUnits extends MissingUnitsContract {
     @Override
     protected StoreFixture newFixture() {

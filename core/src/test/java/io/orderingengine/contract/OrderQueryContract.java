@@ -99,6 +99,10 @@ public abstract class OrderQueryContract extends StoreContract {
     return engine.orders().acceptUnpaid(place(finalState)).orElseThrow().id();
   }
 
+  private OrderId hold(OrderId id) {
+    return engine.orders().hold(id, "review").orElseThrow().id();
+  }
+
   private OrderId ship(OrderId id) {
     return engine.orders().ship(id).orElseThrow().id();
   }
@@ -121,6 +125,11 @@ public abstract class OrderQueryContract extends StoreContract {
     accepted(OrderState.AWAITING_SHIPMENT);
     takeBack(paid(OrderState.AWAITING_SHIPMENT), 1);
     engine.orders().pay(place(OrderState.AWAITING_SHIPMENT)).orElseThrow();
+    hold(paid(OrderState.ON_HOLD));
+    hold(accepted(OrderState.ON_HOLD));
+    hold(place(OrderState.AWAITING_PAYMENT));
+    chargeBack(hold(paid(OrderState.PAYMENT_REVERSED)));
+    engine.orders().releaseHold(hold(paid(OrderState.AWAITING_SHIPMENT)), "review").orElseThrow();
     ship(accepted(OrderState.SHIPPED_UNPAID));
     ship(paid(OrderState.SHIPPED));
     takeBack(ship(paid(OrderState.SHIPPED)), 1);

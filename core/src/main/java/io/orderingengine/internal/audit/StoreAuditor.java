@@ -65,6 +65,7 @@ public final class StoreAuditor {
   private final TaxAuditRules taxes;
   private final CouponProductAuditRules couponProducts;
   private final ExchangeAuditRules exchanges = new ExchangeAuditRules(comparisons);
+  private final HoldAuditRules holds = new HoldAuditRules(comparisons);
   private final RefundPartAuditRules refundParts = new RefundPartAuditRules(comparisons);
 
   private final SumComparison damagedOrders = comparisons.of("number of damaged rows of order");
@@ -176,7 +177,7 @@ public final class StoreAuditor {
   private void orders(List<OrderRow> chunk, ShortageAuditRules shortages) {
     chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
-    OrderParts parts = LedgerAuditRules.PARTS.and(OrderPart.EXCHANGES).and(taxes.parts());
+    OrderParts parts = LedgerAuditRules.PARTS.and(OrderPart.EXCHANGES, OrderPart.CHANGES).and(taxes.parts());
     OrderSelection selection =
         OrderSelection.of(OrderParts.NONE, order -> parts.and(RefundItemAuditRules.parts(order)))
             .unverified();
@@ -198,6 +199,7 @@ public final class StoreAuditor {
             ledgers::order,
             refundItems::order,
             refundParts::order,
+            holds::order,
             taxes::order);
     for (Consumer<LoadedOrder> check : checks) {
       try {

@@ -1,5 +1,10 @@
 package io.orderingengine.internal.audit;
 
+import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.Table;
+import java.util.HashMap;
+import java.util.Map;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderParts;
@@ -25,6 +30,7 @@ final class TaxAuditRules {
   private final SumComparison gross;
   private final SumComparison tax;
   private final SumComparison charges;
+  private final SumComparison checkoutTax;
   private boolean hasRows;
 
   TaxAuditRules(SumComparisons comparisons) {
@@ -33,6 +39,7 @@ final class TaxAuditRules {
     gross = comparisons.of("gross amount of tax row");
     tax = comparisons.of("tax of tax row");
     charges = comparisons.of("added tax of order item");
+    checkoutTax = comparisons.of("checkout tax of order item");
   }
 
   /** Counts a row of either table. Call it for all rows before {@link #parts}. */
@@ -48,15 +55,18 @@ final class TaxAuditRules {
   void order(LoadedOrder order) {
     TaxRows rows = TaxRows.of(order);
     try {
-      if (rows != null) {
-        compare(order.row(), ExchangeEncoding.goods(order.rows(), order.exchanges()), rows);
+      if (rows == null) {
+        compareCheckoutTax(order, Map.of());
+      } else {
+        compare(order, ExchangeEncoding.goods(order.rows(), order.exchanges()), rows);
       }
     } catch (ArithmeticException | IllegalArgumentException | NoSuchElementException corrupt) {
       // The order's rows stay uncounted, which is reported.
     }
   }
 
-  private void compare(OrderRow order, Goods goods, TaxRows rows) {
+  private void compare(LoadedOrder loaded, Goods goods, TaxRows rows) {
+    OrderRow order = loaded.row();
     TaxBreakdown expected = rows.decode(order, goods, List.of()).order();
     AmountsByRate sums = AmountsByRate.of(expected.rates());
     price.expected(order.id(), order.paymentAmount());
@@ -68,13 +78,30 @@ final class TaxAuditRules {
       tax.actual(row.id(), row.taxAmount());
       tax.expected(row.id(), sum.tax().amount());
     }
+    Map<Long, Long> taxOfItems = new HashMap<>();
     for (int i = 0; i < goods.lines().size(); i++) {
       Line line = goods.lines().get(i);
+      taxOfItems.put(line.id(), expected.lines().get(i).tax().amount());
       charges.actual(line.id(), line.price().charge());
       charges.expected(
           line.id(), expected.pricesIncludeTax() ? 0 : expected.lines().get(i).tax().amount());
     }
+    compareCheckoutTax(loaded, taxOfItems);
     links.actual(order.id(), agree(rows.rates()) ? rows.rates().size() + rows.items().size() : 0);
+  }
+
+  /** Older items have no such value, and a change of the coupon leaves it outdated. */
+  private void compareCheckoutTax(LoadedOrder order, Map<Long, Long> taxOfItems) {
+    boolean isRepriced =
+        order.get(Table.ORDER_CHANGES).stream()
+            .anyMatch(change -> change.kind() == OrderChangeRow.Kind.COUPON_CHANGED);
+    for (OrderItemRow item : order.rows().items()) {
+      Long stored = item.checkoutTax();
+      if (stored != null && !(isRepriced && taxOfItems.containsKey(item.id()))) {
+        checkoutTax.actual(item.id(), stored);
+        checkoutTax.expected(item.id(), taxOfItems.getOrDefault(item.id(), 0L));
+      }
+    }
   }
 
   private static boolean agree(List<OrderTaxRow> rows) {

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.books;
 
+import io.orderingengine.contract.support.SalesInvariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -265,6 +266,7 @@ public final class BooksVerifier {
           .isEqualTo(day.totals());
     }
     var unused = JournalInvariants.assertHold(engine, first, last, zone);
+    SalesInvariants.assertHold(engine, first, last, zone);
     return period;
   }
 

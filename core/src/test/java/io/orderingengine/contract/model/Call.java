@@ -302,18 +302,22 @@ sealed interface Call {
 
   /** Places an order with metadata. The order claims a coupon unless {@code claim} is null. */
   record Cart(
-      Order order, Long claim, Map<String, String> metadata, Replacing replacing, Rates rates)
+      Order order, Long claim, Map<String, String> metadata, Replacing replacing, Rates rates, List<String> holds)
       implements OnCheckout {
     Cart(Order order, Long claim, Map<String, String> metadata) {
-      this(order, claim, metadata, null, null);
+      this(order, claim, metadata, null, null, List.of());
     }
 
     Cart with(Replacing other) {
-      return new Cart(order, claim, metadata, other, rates);
+      return new Cart(order, claim, metadata, other, rates, holds);
     }
 
     Cart taxed(Rates other) {
-      return new Cart(order, claim, metadata, replacing, other);
+      return new Cart(order, claim, metadata, replacing, other, holds);
+    }
+
+    Cart holding(List<String> names) {
+      return new Cart(order, claim, metadata, replacing, rates, names);
     }
   }
 
@@ -369,6 +373,21 @@ sealed interface Call {
       implements OnCheckout {}
 
   record Ship(long order) implements OnOrder {}
+
+  /** A call about holds, a payment term, or a parcel that these can stop. */
+  sealed interface OnDispatch extends OnOrder {}
+
+  record Hold(long order, String name) implements OnDispatch {}
+
+  record ReleaseHold(long order, String name) implements OnDispatch {}
+
+  record AcceptOnTerms(long order, int days) implements OnDispatch {}
+
+  /** Ships the rest of an order as a parcel. The key must be new. */
+  record ShipParcel(long order, boolean ifReady, boolean hasLeft, String key) implements OnDispatch {}
+
+  /** Queries an order's state, holds and term, and whether the list of held orders has it. */
+  record FindHolds(long order) implements OnDispatch {}
 
   record ReturnCoupon(long order) implements OnOrder {}
 

@@ -51,6 +51,8 @@ final class CallDependencies {
         || call instanceof FindAmounts
         || call instanceof Call.FindDebt
         || call instanceof Call.FindWaiting
+        || call instanceof Call.FindHolds
+        || call instanceof Call.ShipParcel
         || call instanceof Call.AdjustIncoming
         || call instanceof Call.SetStockLevel
         || (numbers.hasIncoming && (call instanceof AdjustStock || call instanceof Refund))

@@ -77,7 +77,8 @@ final class CallSequenceGenerator {
     TRADE,
     CHECKOUT,
     PRE_ORDERS,
-    TRANSFERS;
+    TRANSFERS,
+    HOLDS;
 
     static Topic of(long seed) {
       if (seed % 16 == 10) {
@@ -86,6 +87,8 @@ final class CallSequenceGenerator {
         return PRE_ORDERS;
       } else if (seed % 16 == 14) {
         return TRANSFERS;
+      } else if (seed % 16 == 3) {
+        return HOLDS;
       }
       return seed % 8 == 0 ? SENDING : seed % 8 == 4 ? UNPAID : seed % 16 == 2 ? TRADE : ANYTHING;
     }
@@ -99,6 +102,7 @@ final class CallSequenceGenerator {
           case ANYTHING -> random.sequence();
           case PRE_ORDERS -> new PreOrderSequenceGenerator(random.random).sequence();
           case TRANSFERS -> new TransferSequenceGenerator(random.random).sequence();
+          case HOLDS -> new HoldSequenceGenerator(random.random).sequence();
           case SENDING -> RefundSequenceGenerator.of(random.random);
           case TRADE -> new TradeSequenceGenerator(random.random).sequence();
           case CHECKOUT ->

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import java.util.Set;
 import io.orderingengine.contract.model.Call.Line;
 import io.orderingengine.contract.model.ModelState.Issued;
 import io.orderingengine.contract.model.ModelState.Item;
@@ -63,6 +64,7 @@ final class CartRules {
             Map.copyOf(cart),
             call.claim(),
             call.metadata(),
+            Set.copyOf(call.holds()),
             usedRates(call, cart),
             c.issuedCoupon(),
             c.discount(),
@@ -115,6 +117,7 @@ final class CartRules {
     }
     Order order = draft(call, cart, coupon(call));
     order.metadata.putAll(call.metadata());
+    order.holds.addAll(DispatchRules.holdsOf(call, model));
     if (isNewClaim(call)) {
       order.issued.claimedBy = order;
       model.couponRules.store(order.issued);

@@ -75,7 +75,7 @@ record DebtRules(ReferenceModel model, OrderRules orders, PaymentRules payments)
     return unitsToShip(order) > 0 || (payments.due(order) > 0 && !isWrittenOff(order));
   }
 
-  private static long unitsToShip(Order order) {
+  static long unitsToShip(Order order) {
     return order.is("CANCELLED")
         ? 0
         : order.items.stream()

@@ -154,6 +154,8 @@ final class EngineDriver {
       return new CheckoutDriver(engine.orders(), numbers, rejections, this::order).execute(c);
     } else if (call instanceof Call.OnDebt c) {
       return new DebtDriver(engine, numbers, start).execute(c, this::order);
+    } else if (call instanceof Call.OnDispatch c) {
+      return new DispatchDriver(engine.orders(), numbers, rejections).execute(c, this::order);
     } else if (call instanceof Call.Exchange c) {
       return format(orders.exchange(c), this::order);
     } else if (call instanceof Call.AsCredit c) {

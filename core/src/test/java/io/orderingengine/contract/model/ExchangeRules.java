@@ -28,7 +28,7 @@ final class ExchangeRules {
 
   private String exchange(Order order, Call.Exchange c) {
     String state = states.state(order);
-    if (!state.contains("SHIP") || order.isReturned()) {
+    if (!(state.contains("SHIP") || state.equals("ON_HOLD")) || order.isReturned()) {
       return ResultFormat.rejection("NOT_EXCHANGEABLE", order.id, state);
     }
     long units = c.item().quantity();

@@ -61,6 +61,7 @@ record IncomingRules(ReferenceModel model) {
   /** The generator accepts no order unpaid, and refunds only units. */
   private boolean isReady(Order order) {
     return order.is("PAID")
+        && order.holds.isEmpty()
         && order.items.stream().anyMatch(item -> unshipped(order, item.option()) > 0)
         && order.items.stream()
             .allMatch(item -> ready(order, item.option()) == unshipped(order, item.option()));
@@ -74,7 +75,7 @@ record IncomingRules(ReferenceModel model) {
         - (option.incoming == null ? 0 : option.incoming);
   }
 
-  private static long unshipped(Order order, Option option) {
+  static long unshipped(Order order, Option option) {
     return order.is("CANCELLED") || order.shippedAt != null
         ? 0
         : order.items.stream()

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.contract.support.SalesInvariants;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.audit.Drift;
@@ -101,7 +102,7 @@ final class ModelComparison {
   }
 
   /**
-   * Runs the calls, checks the closed marks after each and the journal at the end, and returns the
+   * Runs the calls, checks the closed marks after each and the reports at the end, and returns the
    * audit's findings.
    */
   List<Drift> drifts(List<Call> sequence) {
@@ -121,6 +122,7 @@ final class ModelComparison {
         }
         var unused =
             JournalInvariants.assertHold(engine, days.first(), days.last(), ZoneOffset.UTC);
+        SalesInvariants.assertHold(engine, days.first(), days.last(), ZoneOffset.UTC);
         return engine.audit().drifts();
       }
     }

@@ -30,6 +30,8 @@ final class ModelOrderFormatter {
             o.expires,
             o.accepted,
             o.shippedAt,
+            o.holds.isEmpty() ? null : String.join(",", o.holds),
+            o.termDays,
             version,
             o.created,
             o.lastChange()));

@@ -1,5 +1,7 @@
 package io.orderingengine.contract.model;
 
+import java.util.TreeSet;
+import java.util.Set;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -232,6 +234,8 @@ final class ModelState {
     List<Long> itemDiscounts;
 
     final Map<String, String> metadata = new TreeMap<>();
+    final Set<String> holds = new TreeSet<>();
+    Integer termDays;
 
     /** The tax, or null if the cart had no rates. */
     ModelTax tax;

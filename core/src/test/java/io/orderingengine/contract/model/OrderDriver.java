@@ -41,6 +41,9 @@ final class OrderDriver {
     for (Map.Entry<String, String> entry : c.metadata().entrySet()) {
       cart = cart.metadata(entry.getKey(), entry.getValue());
     }
+    for (String name : c.holds()) {
+      cart = cart.hold(name);
+    }
     if (c.replacing() != null) {
       cart = replacing(cart, c.replacing());
     }

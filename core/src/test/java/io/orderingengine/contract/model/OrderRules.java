@@ -142,11 +142,22 @@ final class OrderRules {
     if (order.shippedAt != null) {
       return ResultFormat.line("order", order.id);
     }
+    String rejection = checkShippable(order, false);
+    return rejection == null ? send(order) : rejection;
+  }
+
+  String checkShippable(Order order, boolean hasLeft) {
     boolean isAccepted = order.status.equals("PLACED") && order.accepted != null;
-    boolean isPaid = order.is("PAID") && !payments.isReversed(order);
-    if (!(isAccepted || isPaid) || order.isReturned()) {
+    boolean isPaid = order.is("PAID") && (hasLeft || !payments.isReversed(order));
+    if (!(isAccepted || isPaid) || order.isReturned() || order.shippedAt != null) {
       return ResultFormat.rejection("NOT_SHIPPABLE", order.id, order.status);
     }
+    return hasLeft || order.holds.isEmpty()
+        ? null
+        : ResultFormat.rejection("ORDER_ON_HOLD", order.id, order.holds);
+  }
+
+  String send(Order order) {
     order.version++;
     order.shippedAt = model.now;
     order.firstShippedAt = order.shippedItems == 0 ? model.now : order.firstShippedAt;

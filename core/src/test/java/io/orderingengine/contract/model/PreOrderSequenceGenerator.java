@@ -28,7 +28,7 @@ record PreOrderSequenceGenerator(Random random) {
   private Call call(long option, long order) {
     long units = 1L + random.nextInt(3);
     String key = "k" + random.nextInt(40);
-    return switch (random.nextInt(22)) {
+    return switch (random.nextInt(26)) {
       case 0, 1, 2 -> order(List.of(new Call.Line(option, units, 0, 0, null)));
       case 3, 4 ->
           order(List.of(new Call.Line(1, units, 0, 0, null), new Call.Line(2, 1, 0, 0, null)));
@@ -43,6 +43,9 @@ record PreOrderSequenceGenerator(Random random) {
               List.of(new Call.Returned(option, 1 + units / 3, random.nextInt(3) == 0)),
               null);
       case 15, 16 -> new Call.SetStockLevel(option, random.nextInt(5), 2L * random.nextInt(3));
+      case 17, 18 -> new Call.ShipParcel(order, true, units == 3, "p" + random.nextLong());
+      case 19 -> new Call.Hold(order, "review");
+      case 20 -> new Call.ReleaseHold(order, "review");
       default -> new Call.FindWaiting(order, option);
     };
   }

@@ -123,6 +123,8 @@ class ReferenceModel {
       return checkoutRules.apply(c);
     } else if (call instanceof Call.OnDebt c) {
       return new DebtRules(this, orderRules, paymentRules).apply(c);
+    } else if (call instanceof Call.OnDispatch c) {
+      return new DispatchRules(this, orderRules, unpaidRules).apply(c);
     } else if (call instanceof Call.Exchange c) {
       return new ExchangeRules(this, unpaidRules).exchange(c);
     } else if (call instanceof Call.AsCredit c) {

@@ -53,6 +53,13 @@ record ReplacementRules(
   }
 
   private String checkOld() {
+    String rejection = checkReplaceable();
+    return rejection == null && DispatchRules.holdsOf(cart, model).size() > DispatchRules.MAX_HOLDS
+        ? ResultFormat.rejection("TOO_MANY_HOLDS", cart.replacing().order())
+        : rejection;
+  }
+
+  private String checkReplaceable() {
     Order old = old();
     if (old == null) {
       return ResultFormat.rejection("ORDER_NOT_FOUND", cart.replacing().order());

@@ -358,6 +358,8 @@ final class StoreRowFormatter {
         o.expiresAt(),
         sequenced(o.acceptedAt()),
         sequenced(o.shippedAt()),
+        o.holds(),
+        o.termDays(),
         numbers.version(o.version()),
         sequenced(o.createdAt()),
         sequenced(o.modifiedAt()));

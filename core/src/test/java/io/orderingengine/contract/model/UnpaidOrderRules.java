@@ -153,7 +153,7 @@ final class UnpaidOrderRules {
     } else if (order.awaitsPayment() || (order.shippedAt == null && order.isReturned())) {
       return "AWAITING_PAYMENT";
     } else if (order.shippedAt == null) {
-      return "AWAITING_SHIPMENT";
+      return order.holds.isEmpty() ? "AWAITING_SHIPMENT" : "ON_HOLD";
     }
     return order.is("PAID") ? "SHIPPED" : "SHIPPED_UNPAID";
   }

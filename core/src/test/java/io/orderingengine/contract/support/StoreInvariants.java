@@ -93,9 +93,14 @@ public final class StoreInvariants {
                 rows(queries, Table.OPEN_PAYMENTS).stream().map(OpenPaymentRow::orderId))
             .flatMap(ids -> ids)
             .collect(toSet());
-    Map<Long, Long> metadataChanges =
+    Set<OrderChangeRow.Kind> mayLackEvent =
+        Set.of(
+            OrderChangeRow.Kind.METADATA_CHANGED,
+            OrderChangeRow.Kind.HOLD_PLACED,
+            OrderChangeRow.Kind.HOLD_RELEASED);
+    Map<Long, Long> quietChanges =
         rows(queries, Table.ORDER_CHANGES).stream()
-            .filter(row -> row.kind() == OrderChangeRow.Kind.METADATA_CHANGED)
+            .filter(row -> mayLackEvent.contains(row.kind()))
             .collect(groupingBy(OrderChangeRow::orderId, Collectors.counting()));
     for (OrderRow order : events.isEmpty() ? List.<OrderRow>of() : rows(queries, Table.ORDERS)) {
       List<Long> numbered = versions.getOrDefault(order.id(), List.of());
@@ -105,7 +110,7 @@ public final class StoreInvariants {
             .allMatch(version -> version <= order.version());
         continue;
       }
-      long gaps = metadataChanges.getOrDefault(order.id(), 0L);
+      long gaps = quietChanges.getOrDefault(order.id(), 0L);
       if (gaps > 0) {
         long expected = order.version() - gaps;
         assertThat(numbered)

@@ -102,6 +102,7 @@ final class InputEqualityTest {
         cart.expectPayment(FIVE),
         cart.externalId("x"),
         cart.payWithin(Duration.ofHours(1)),
+        cart.hold("review"),
         cart.tax(rates),
         rates,
         TaxRates.percentIncluded(7),

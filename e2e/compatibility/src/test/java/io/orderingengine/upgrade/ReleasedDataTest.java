@@ -1,5 +1,6 @@
 package io.orderingengine.upgrade;
 
+import io.orderingengine.contract.support.SalesInvariants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -95,7 +96,7 @@ class ReleasedDataTest {
     }
     try (Stream<Path> folders = Files.list(RELEASED)) {
       List<Path> versions = folders.filter(each -> Files.exists(dump(each, kind))).toList();
-      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v15"));
+      assertThat(versions).contains(RELEASED.resolve("v1"), RELEASED.resolve("v16"));
       for (Path version : versions) {
         DataSource database = kind.newDatabase();
         SqlDump.load(database, Files.readString(dump(version, kind)));
@@ -203,6 +204,7 @@ class ReleasedDataTest {
       assertThat(engine.reports().totals(day, day, ZoneOffset.UTC).total())
           .isEqualTo(
               new Totals(4, sales, Money.of(333), Money.ZERO, refunds, Money.ZERO, Amounts.ZERO));
+      SalesInvariants.assertHold(engine, day, day, ZoneOffset.UTC);
       assertThat(engine.reports().taxes(day, day, ZoneOffset.UTC).total())
           .containsExactly(
               new TaxTotals(

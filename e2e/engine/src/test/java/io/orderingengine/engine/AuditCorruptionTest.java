@@ -75,6 +75,7 @@ class AuditCorruptionTest {
           entry("order_replacement.replacements", NO_AMOUNT),
           entry("order.version", NO_AMOUNT),
           entry("order.is_expired", NO_AMOUNT),
+          entry("order.term_days", NO_AMOUNT),
           entry("repayment.attempts", NO_AMOUNT));
 
   private final OrderingStore shop = AuditFixture.create();
@@ -238,6 +239,20 @@ class AuditCorruptionTest {
             corruption -> corruption.before() != null && hasCancelledOrder(corruption.row().id()))
         .isNotEmpty()
         .allMatch(corruption -> isReported(corruption.with(null)));
+  }
+
+  @Test
+  void holdThatIsLostOrAppearsWithoutHistoryIsReported() {
+    var holds =
+        Table.ORDERS.columns().stream().filter(each -> each.name().equals("holds")).findAny();
+
+    assertThat(rows(Table.ORDERS))
+        .anyMatch(order -> order.holds() != null)
+        .allMatch(
+            order ->
+                isReported(
+                    new ColumnCorruption<>(
+                        Table.ORDERS, holds.orElseThrow(), order, order.holds() == null ? "x" : null)));
   }
 
   @Test

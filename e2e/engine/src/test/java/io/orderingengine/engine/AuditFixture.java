@@ -71,6 +71,7 @@ final class AuditFixture {
     shop.replaceOrder();
     shop.sellWithTax();
     shop.refundParts();
+    shop.holdOrder();
     shop.discountOneProduct();
     return store;
   }
@@ -237,6 +238,11 @@ final class AuditFixture {
     Checkout delivered = cart().addFee(Money.of(200));
     place(delivered.tax(TaxRates.percentAdded(7).percentForFee(19)));
     orders.checkout(delivered.tax(TaxRates.percentIncluded(19))).orElseThrow();
+  }
+
+  private void holdOrder() {
+    OrderId order = place(cart().hold("review").hold("address"));
+    orders.releaseHold(order, "address").orElseThrow();
   }
 
   /** Refunds a fee and a reduction, of which a return deducts a share and an exchange moves one. */

@@ -48,6 +48,8 @@ record CartPage(SmallShop shop) {
             shop.orders.forUser(shop.user).successors(List.of(shop.id)).get(shop.id),
             shop.successor),
         "exactly a replaced order has a successor");
+    shop.require(
+        outcome.orElseThrow().holds().equals(before.holds()), "no new cart escapes a hold");
     shop.orders.cancel(next).orElseThrow();
   }
 

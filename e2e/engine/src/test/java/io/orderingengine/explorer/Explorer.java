@@ -39,6 +39,8 @@ final class Explorer {
       List.of(
           Path.of(Cart.FREE_DELIVERY),
           Path.of(Cart.OFTEN_CHANGED),
+          Path.of(Cart.CARD_ONLY, ShopAction.HOLD),
+          Path.of(Cart.TAX_ADDED, ShopAction.ACCEPT_ON_TERMS, SHIP_ONE, ShopAction.HOLD),
           Path.of(Cart.PRE_ORDER, PAY_BY_CARD),
           Path.of(Cart.PRE_ORDER, PAY_BY_CARD, ShopAction.WITHDRAW_INCOMING),
           Path.of(Cart.TAX_INCLUDED, PAY_BY_CARD),

@@ -1,5 +1,7 @@
 package io.orderingengine.explorer;
 
+import java.util.Set;
+import java.time.ZoneOffset;
 import static io.orderingengine.explorer.ShopAction.DISPUTE_ALL;
 import static io.orderingengine.explorer.ShopAction.PAY_BY_CARD;
 import static io.orderingengine.explorer.ShopAction.REFUND_SOME;
@@ -51,6 +53,9 @@ final class PairStart {
           shop -> attempt(shop.orders.cancel(shop.id, shop.newId())),
           shop -> attempt(shop.orders.ship(shop.id, NewShipment.of(shop.mug, 2), shop.newId())),
           shop -> attempt(shop.orders.place(oneMug(shop))),
+          shop -> attempt(shop.orders.place(oneMug(shop).hold("other").replacing(shop.id))),
+          shop -> attempt(shop.orders.hold(shop.id, "other")),
+          shop -> attempt(shop.engine.reports().openInvoices(ZoneOffset.UTC, SmallShop.PAGE)),
           shop -> attempt(shop.orders.checkout(oneMug(shop).replacingEvenIfPaid(shop.id))),
           shop -> attempt(shop.orders.place(oneMug(shop).metadata("address", "1 Main St"))),
           shop ->
@@ -134,7 +139,7 @@ final class PairStart {
 
   /** The totals see each order at one moment, but not both orders of a paid replacement. */
   private static boolean sumsTwoSales(Pair pair) {
-    return pair.first().method().getName().equals("totals")
+    return Set.of("totals", "salesByProduct").contains(pair.first().method().getName())
         && pair.second().method().getName().equals("checkout");
   }
 

@@ -57,6 +57,9 @@ enum ShopAction {
   CHANGE_CART,
   CHANGE_CART_EVEN_IF_PAID,
   ACCEPT_UNPAID,
+  ACCEPT_ON_TERMS,
+  HOLD,
+  RELEASE_HOLD,
   VOID_LAST_SHIPMENT,
   CORRECT_TRACKING_NUMBER,
   CANCEL,
@@ -148,6 +151,8 @@ enum ShopAction {
       case COUNT_ARRIVES -> warehouse.lateCount != null;
       case OPEN_PAYMENT, START_BANK_DEBIT ->
           !provider.wasOpened && provider.received == 0 && isDue(shop);
+      case RELEASE_HOLD -> shop.isHeld;
+      case ACCEPT_ON_TERMS -> shop.clerk.isUnpaid();
       case CLAIM_COUPON -> shop.cart == Cart.CLAIMED_COUPON;
       case STOP_ISSUING -> shop.cart == Cart.CLAIMED_COUPON && !shop.hasStoppedIssuing;
       case VOID_LAST_SHIPMENT -> mayNotHaveLeft(shop);
@@ -218,6 +223,12 @@ enum ShopAction {
       case CHANGE_CART, CHANGE_CART_EVEN_IF_PAID ->
           new CartPage(shop).submitAgain(this == CHANGE_CART_EVEN_IF_PAID);
       case ACCEPT_UNPAID -> attempt(orders.acceptUnpaid(shop.id));
+      case ACCEPT_ON_TERMS -> attempt(orders.acceptOnTerms(shop.id, 30));
+      case HOLD -> shop.isHeld |= orders.hold(shop.id, "review").isAccepted();
+      case RELEASE_HOLD -> {
+        shop.mustAccept(orders.releaseHold(shop.id, "review"), "a hold can be released");
+        shop.isHeld = shop.bill.isCancelled || shop.order().status() == OrderStatus.CANCELLED;
+      }
       case VOID_LAST_SHIPMENT -> voidLastShipment(shop);
       case CORRECT_TRACKING_NUMBER ->
           orders.changeShipmentReference(shop.id, lastShipment(shop).id(), "1Z").orElseThrow();

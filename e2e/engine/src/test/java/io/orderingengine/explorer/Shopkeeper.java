@@ -1,5 +1,6 @@
 package io.orderingengine.explorer;
 
+import io.orderingengine.order.NewShipment;
 import static io.orderingengine.explorer.SmallShop.PAGE;
 
 import io.orderingengine.coupon.IssuedCouponId;
@@ -26,6 +27,7 @@ record Shopkeeper(SmallShop shop) {
     checkCoupons();
     checkOutstanding();
     checkCancelButton();
+    checkHold();
     if (shop.cart.isTaxed()) {
       new RefundDesk(shop).check();
     }
@@ -48,6 +50,16 @@ record Shopkeeper(SmallShop shop) {
             .cancel(shop.id)
             .fold(after -> after.status() != order.status(), rejection -> false);
     shop.require(order.canCancel() == wouldCancel, "canCancel predicts what cancel does");
+  }
+
+  private void checkHold() {
+    Order order = shop.order();
+    shop.require(order.holds().isEmpty() != shop.isHeld, "only a release ends a hold");
+    shop.require(
+        !shop.isHeld
+            || (order.state() != OrderState.AWAITING_SHIPMENT
+                && !shop.orders.readyToShip(OrderQuery.all(), PAGE).items().contains(order)),
+        "no poll finds a held order");
   }
 
   private void checkStock() {
@@ -76,6 +88,11 @@ record Shopkeeper(SmallShop shop) {
               == (shop.order().state() == OrderState.AWAITING_SHIPMENT
                   && warehouse.toPack <= warehouse.shelf),
           "an order that awaits shipment is ready if the shelf can fill it");
+      NewShipment rest = NewShipment.ofRest().ifReady();
+      shop.require(
+          warehouse.toPack <= warehouse.shelf
+              || !shop.orders.dryRun().ship(shop.id, rest, "ready").isAccepted(),
+          "a parcel that must be ready never ships more than the shelf has");
       shop.require(
           shop.orders.missingUnits(shop.mug).getOrDefault(shop.id, 0L)
               == Math.max(0, warehouse.toPack - warehouse.shelf - warehouse.expected),
@@ -151,6 +168,7 @@ record Shopkeeper(SmallShop shop) {
         has(reports().reversedOrders(PAGE)) || has(reports().refundedUnshippedOrders(PAGE));
     boolean isInProgress =
         state == OrderState.AWAITING_SHIPMENT
+            || state == OrderState.ON_HOLD
             || (state == OrderState.AWAITING_PAYMENT && order.expiresAt() != null);
     shop.require(!holdsStock || isListed || isInProgress, "an order that holds stock is in a list");
     boolean isCardEmptied =
@@ -180,6 +198,7 @@ record Shopkeeper(SmallShop shop) {
   /** Stores today's totals, and starts the next day. */
   void closeDay() {
     shop.closedDays.add(totals(today(), today()));
+    shop.closedBooks.add(books(today()));
     shop.clock.advance(Duration.ofDays(1));
   }
 
@@ -189,6 +208,15 @@ record Shopkeeper(SmallShop shop) {
       shop.require(closed.equals(totals(day, day)), "a closed day never changes");
       day = day.plusDays(1);
     }
+    shop.require(
+        shop.closedBooks.equals(SmallShop.FIRST_DAY.datesUntil(day).map(this::books).toList()),
+        "a closed day keeps its sales by product and its invoices");
+  }
+
+  private List<Object> books(LocalDate day) {
+    return List.of(
+        reports().salesByProduct(day, day, ZoneOffset.UTC),
+        reports().invoices(day, day, ZoneOffset.UTC).toList());
   }
 
   void checkDays() {
@@ -214,6 +242,10 @@ record Shopkeeper(SmallShop shop) {
         period.orders() == others + (isPaid || account.sales().isPositive() ? 1 : 0),
         "each sale counts once");
     shop.require(shop.paidEvents.size() <= others + 1, "an order has at most one ORDER_PAID");
+    shop.require(
+        reports().salesByProduct(SmallShop.FIRST_DAY, today(), ZoneOffset.UTC).total().gross()
+            .equals(period.net().total()),
+        "the products add up to the totals");
     shop.require(period.fees().amount() <= account.sales().amount(), "fees never exceed sales");
     shop.require(
         account.net().amount() + transfers == period.net().total().amount(),

@@ -76,6 +76,9 @@ final class SmallShop {
   /** The totals of each day that has ended, as they were reported at its end. */
   final List<Totals> closedDays = new ArrayList<>();
 
+  /** The sales by product and the invoices of each day that has ended. */
+  final List<Object> closedBooks = new ArrayList<>();
+
   final Set<String> brokenRules = new TreeSet<>();
 
   /** Since when a refund has been pending without any change of the amount, or null. */
@@ -86,6 +89,7 @@ final class SmallShop {
 
   boolean hasStoppedIssuing;
   boolean hasCorrection;
+  boolean isHeld;
 
   /** Whether each command is compared with its dry run. */
   boolean rehearses;
@@ -314,6 +318,8 @@ final class SmallShop {
             order.issuedCouponId(),
             order.expiresAt() == null ? null : order.expiresAt().isAfter(clock.instant()),
             order.items(),
+            order.holds(),
+            order.termDays(),
             orders.metadata(id),
             stock(),
             orders.shipments(id).stream()

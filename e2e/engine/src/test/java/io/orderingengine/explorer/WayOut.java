@@ -224,6 +224,7 @@ final class WayOut {
     while (shop.warehouse.expected > 0) {
       shop.perform(ShopAction.BOOK_DELIVERY);
     }
+    shop.perform(ShopAction.RELEASE_HOLD);
     shop.perform(ShopAction.SHIP_REST);
     if (shop.bill.units == 0 && shop.order().status() != OrderStatus.CANCELLED) {
       closeEmptyOrder();

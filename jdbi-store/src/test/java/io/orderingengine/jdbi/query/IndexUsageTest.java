@@ -279,6 +279,8 @@ class IndexUsageTest {
     queries.ofOrders(Table.ORDER_TAXES, RowIds.of(id, id + 1));
     queries.ofOrders(Table.ORDER_ITEM_TAXES, RowIds.of(id, id + 1));
     queries.taxSums(List.of(START, START.plusSeconds(1), START.plusSeconds(2)));
+    queries.salesSums(START, START.plusSeconds(2));
+    queries.ordersWithUnpaidShipments(START, START.plusSeconds(2));
     queries.ofOrders(Table.REPAYMENTS, RowIds.of(id));
     queries.ofOrders(Table.OUTSIDE_PAYMENTS, RowIds.of(id));
     queries.ofOrders(Table.WRITE_OFFS, RowIds.of(id));

@@ -143,6 +143,10 @@ class ReportBenchmark {
         System.out.printf("%s: median and longest time, in ms%n", kind);
         measureLists(engine);
         measureTotals(engine.reports());
+        measureSales(engine.reports(), "without the items' tax");
+        TestSql.execute(pool, "UPDATE ordering_order_item SET checkout_tax = charge");
+        TestSql.execute(pool, analyze(kind) + "ordering_order_item");
+        measureSales(engine.reports(), "with the items' tax");
       }
     }
   }
@@ -205,8 +209,24 @@ class ReportBenchmark {
         Table.ALL.stream()
             .map(table -> "ordering_" + table.name())
             .collect(Collectors.joining(", "));
-    TestSql.execute(database, (isPostgreSql ? "VACUUM ANALYZE " : "ANALYZE TABLE ") + tables);
+    TestSql.execute(database, analyze(kind) + tables);
     return database;
+  }
+
+  private static String analyze(DatabaseKind kind) {
+    return kind == DatabaseKind.POSTGRESQL ? "VACUUM ANALYZE " : "ANALYZE TABLE ";
+  }
+
+  private static void measureSales(Reports reports, String rows) {
+    LocalDate july = FIRST.withMonth(7);
+    LocalDate end = july.plusDays(30);
+    for (int round = 0; round < 2; round++) {
+      TOTALS.time("taxes of a month", () -> sum(reports.taxes(july, end, ZONE), TaxTotals::tax));
+      TOTALS.time("products, " + rows, () -> reports.salesByProduct(july, end, ZONE).total().tax());
+    }
+    assertThat(reports.salesByProduct(july, end, ZONE).total().tax().amount())
+        .isEqualTo(sum(reports.taxes(july, end, ZONE), TaxTotals::tax));
+    new QueryTimer(0, 1).time("invoices of a month", () -> reports.invoices(july, end, ZONE).count());
   }
 
   private static void measureLists(OrderingEngine engine) {

@@ -1,0 +1,174 @@
+package io.orderingengine.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import io.orderingengine.order.Checkout;
+import java.time.Duration;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.Map;
+import io.orderingengine.value.Money;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.order.NewRefund;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.report.ProductSales;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.report.SalesFigures;
+import io.orderingengine.contract.support.SalesInvariants;
+import org.junit.jupiter.api.Tag;
+import io.orderingengine.order.TaxRates;
+import org.junit.jupiter.api.Test;
+import java.time.ZoneOffset;
+
+/** Tests the sales by product. The order's mugs cost 500 each, and a plate costs 1,070. */
+@Tag("storage")
+public abstract class SalesByProductContract extends AbstractInvoiceContract {
+  private static final LocalDate FIRST = LocalDate.ofInstant(START, ZoneOffset.UTC);
+
+  private ProductOptionId plate;
+
+  @BeforeEach
+  void addPlate() {
+    plate = option(1_070, 100);
+  }
+
+  /** Returns a cart of 2,190, with 200 of tax in the mugs, 70 in the plate and 20 in the fee. */
+  private Checkout taxed() {
+    return cart(ada, mug, 2)
+        .item(plate, 1)
+        .addFee(Money.of(120))
+        .tax(TaxRates.percentIncluded(25).percentFor(plate, 7).percentForFee(20));
+  }
+
+  private void payByCard(Checkout cart) {
+    order = engine.orders().place(cart).orElseThrow().id();
+    received("c", amountDue());
+  }
+
+  private ProductSales day(int day) {
+    return engine.reports().salesByProduct(FIRST.plusDays(day), FIRST.plusDays(day), ZoneOffset.UTC);
+  }
+
+  private void nextDay() {
+    clock.advance(Duration.ofDays(1));
+  }
+
+  private static SalesFigures row(long sold, long returned, long sales, long refunds, long tax) {
+    return new SalesFigures(sold, returned, Money.of(sales), Money.of(refunds), Money.ZERO, Money.of(tax));
+  }
+
+  private void assertAddsUp() {
+    SalesInvariants.assertHold(engine, FIRST, FIRST.plusDays(3), ZoneOffset.UTC);
+  }
+
+  @Test
+  void optionsHaveTheirReceiptsLinesAndProductsTheirSumsBestFirst() {
+    Product shirt =
+        engine
+            .catalog()
+            .add(NewProduct.of("Acme", "Shirt").option("S", Money.of(0), 9).option("M", Money.of(600), 9))
+            .orElseThrow();
+    ProductOptionId small = shirt.options().get(0).id();
+    ProductOptionId medium = shirt.options().get(1).id();
+    payByCard(taxed());
+    engine.orders().checkout(cart(ada, small, 2).item(medium, 1).addDiscount(Money.of(50))).orElseThrow();
+
+    ProductSales sales = day(0);
+    assertThat(sales.options())
+        .containsExactly(
+            Map.entry(plate, row(1, 0, 1_070, 0, 70)),
+            Map.entry(mug, row(2, 0, 1_000, 0, 200)),
+            Map.entry(medium, row(1, 0, 550, 0, 0)),
+            Map.entry(small, row(2, 0, 0, 0, 0)));
+    assertThat(sales.products()).hasSize(3).containsEntry(shirt.id(), row(3, 0, 550, 0, 0));
+    assertThat(sales.fees()).isEqualTo(row(0, 0, 120, 0, 20));
+    assertThat(sales.unallocated()).isEqualTo(SalesFigures.ZERO);
+    assertAddsUp();
+  }
+
+  @Test
+  void laterChangesCountOnTheirOwnDay() {
+    payByCard(taxed());
+    ProductSales closed = day(0);
+    nextDay();
+    NewRefund refund = NewRefund.empty().item(ReturnedItem.toStock(mug, 1)).remainingFee();
+    engine.orders().grantRefund(order, refund.addReduction(plate, Money.of(107)), "r").orElseThrow();
+    nextDay();
+    refund(100);
+    nextDay();
+    cancel();
+
+    assertThat(day(0)).isEqualTo(closed);
+    assertThat(day(1).options())
+        .isEqualTo(Map.of(mug, row(0, 1, 0, 500, -100), plate, row(0, 0, 0, 107, -7)));
+    assertThat(day(1).fees()).isEqualTo(row(0, 0, 0, 120, -20));
+    assertThat(day(2).options()).isEmpty();
+    assertThat(day(2).unallocated().refunds()).isEqualTo(Money.of(100));
+    assertThat(day(3).options())
+        .isEqualTo(Map.of(mug, row(0, 1, 0, 500, -100), plate, row(0, 1, 0, 963, -63)));
+    assertThat(day(3).unallocated().refunds()).isEqualTo(Money.of(-100));
+    assertAddsUp();
+  }
+
+  @Test
+  void chargebackIsAnUnallocatedLoss() {
+    payByCard(taxed());
+    reversed("dispute", 300);
+
+    assertThat(day(0).options()).containsEntry(mug, row(2, 0, 1_000, 0, 200));
+    assertThat(day(0).unallocated().losses()).isEqualTo(Money.of(300));
+    assertAddsUp();
+  }
+
+  @Test
+  void returnAndWaiverBeforeThePaymentLowerTheSale() {
+    accept(taxed());
+    engine.orders().ship(order).orElseThrow();
+    takeBackOne();
+    engine.orders().waive(order, Money.of(90), "rest").orElseThrow();
+    nextDay();
+    received("c", 1_600);
+
+    assertThat(day(0).total()).isEqualTo(SalesFigures.ZERO);
+    assertThat(day(1).options()).containsEntry(mug, row(1, 0, 500, 0, 100));
+    assertThat(day(1).unallocated().sales()).isEqualTo(Money.of(-90));
+    assertAddsUp();
+  }
+
+  @Test
+  void replacementCountsForTheOrderedOption() {
+    payByCard(cart(ada, mug, 2));
+    nextDay();
+    engine.orders().exchange(order, ReturnedItem.toStock(mug, 1), plate, "x").orElseThrow();
+    assertThat(day(0).options()).isEqualTo(Map.of(mug, row(2, 0, 1_000, 0, 0)));
+    assertThat(day(1).options()).isEmpty();
+
+    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(plate, 1))).orElseThrow();
+    assertThat(day(1).options()).isEqualTo(Map.of(mug, row(0, 1, 0, 500, 0)));
+  }
+
+  @Test
+  void couponThatIsAppliedAfterPlacingLowersTheLinesTax() {
+    order = engine.orders().place(taxed()).orElseThrow().id();
+    engine.orders().applyCoupon(order, issued(ada, 207)).orElseThrow();
+    received("c", amountDue());
+
+    assertThat(day(0).options())
+        .isEqualTo(Map.of(mug, row(2, 0, 900, 0, 180), plate, row(1, 0, 963, 0, 63)));
+    assertThat(day(0).fees()).isEqualTo(row(0, 0, 120, 0, 20));
+  }
+
+  @Test
+  void reopenedOrderHasNegativeRowsOnThatDay() {
+    engine.payments().recordTransfer(order, "wrong", Money.of(1_000)).orElseThrow();
+    nextDay();
+    String transfer = engine.payments().transfers(order).get(0).paymentId();
+    engine.payments().correctPayment(order, transfer, Money.ZERO).orElseThrow();
+
+    assertThat(day(0).options()).isEqualTo(Map.of(mug, row(2, 0, 1_000, 0, 0)));
+    assertThat(day(1).options()).isEqualTo(Map.of(mug, row(-2, 0, -1_000, 0, 0)));
+    assertAddsUp();
+  }
+}
