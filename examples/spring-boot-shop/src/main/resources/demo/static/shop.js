@@ -213,7 +213,7 @@ function refundLines(id) {
     .filter(Boolean).map(text => node('p', 'small', text));
 }
 
-function orderLine({ id, status, items, paymentAmount, balanceAmount, payment, shippedAt }) {
+function orderLine({ id, status, holds, items, paymentAmount, balanceAmount, payment, shippedAt }) {
   const paid = parts(paymentAmount - balanceAmount, balanceAmount);
   const end = payment.paidAt ? `You get back ${paid}.` : 'You paid nothing.';
   const cancel = button('Cancel', `Cancel order ${id}`, () => act(async () => {
@@ -225,7 +225,7 @@ function orderLine({ id, status, items, paymentAmount, balanceAmount, payment, s
   const buttons = { PLACED: [retry, ' ', cancel], PAID: shippedAt || !items.some(item => item.toShip) ? [] : [cancel], CANCELLED: [] };
   const state = {
     PLACED: 'Not paid yet.',
-    PAID: `Paid ${paid}.${shippedAt ? ' Shipped.' : ''}`,
+    PAID: `Paid ${paid}.${shippedAt ? ' Shipped.' : holds.length ? ' On hold for now.' : ''}`,
     // A paid top-up has this status too, but no reason.
     CANCELLED: id in purse.cancelled ? `${reasons[purse.cancelled[id]]} ${end}` : 'Added to your balance.',
   };

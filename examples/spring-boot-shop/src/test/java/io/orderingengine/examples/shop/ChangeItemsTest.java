@@ -61,4 +61,18 @@ final class ChangeItemsTest extends StorefrontFixture {
     act(paid, "change");
     assertThat(find(buy(plate)).balanceAmount()).isEqualTo(Money.of(23_76));
   }
+
+  @Test
+  void heldOrderCanBeChangedAndStaysOnHold() {
+    signUp(browser, email);
+    long paid = buy(plate);
+    engine.balances().topUp(find(paid).userId(), Money.of(50_00)).orElseThrow();
+    engine.orders().hold(OrderId.of(paid), "review").orElseThrow();
+    assertThat(act(paid, "points").text()).contains("Change items");
+
+    act(paid, "change");
+    long changed = buy(plate);
+
+    assertThat(browser.get("/store/orders/" + changed).text()).contains("2 × Plate", "On hold");
+  }
 }

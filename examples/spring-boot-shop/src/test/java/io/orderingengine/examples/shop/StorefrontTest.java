@@ -2,9 +2,11 @@ package io.orderingengine.examples.shop;
 
 import static io.orderingengine.order.OrderState.AWAITING_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.user.UserId;
@@ -78,6 +80,47 @@ final class StorefrontTest extends StorefrontFixture {
         .startsWith("/ordering-engine");
     assertThat(staff.get("/ordering-engine/find?q=kiesler").text()).contains("Hedy Kiesler");
     assertThat(staff.get("/ordering-engine/find?q=" + email).text()).contains("Hedy Kiesler");
+  }
+
+  @Test
+  void staffFindAndExportTheAddressThatGetsACustomersMails() {
+    signUp(browser, email);
+    add(plate, 1);
+    Tab checkout = browser.get("/store/checkout");
+    long order = browser.checkOut(checkout, with("email", "work-" + email)).order();
+    String mailedTo = engine.orders().metadata(OrderId.of(order)).get("email");
+
+    HttpBrowser staff = shop.newBrowser();
+    logIn(staff, "staff", RunningShop.STAFF_PASSWORD);
+    String found = staff.get("/ordering-engine/find?q=" + mailedTo).html();
+    String exported = staff.get("/ordering-engine/orders.csv").html();
+
+    assertSoftly(
+        softly -> {
+          softly.assertThat(found).as("the search").contains(String.valueOf(order), "Ada");
+          softly.assertThat(exported).as("the export").contains('"' + mailedTo + '"');
+          softly.assertThat(checkout.html()).as("the form").contains(email + "\" readonly");
+        });
+  }
+
+  @Test
+  void heldOrderSaysSoWithoutItsReasonAndCanBeCorrected() {
+    add(plate, 1);
+    long order = buy(plate);
+    OrderId id = OrderId.of(order);
+    engine.orders().withReason("stolen card?").hold(id, "fraud-review").orElseThrow();
+    webhook(order);
+
+    Tab page = browser.post("/store/orders/" + order + "/address", with("street", "1 Dock Lane"));
+    assertThat(page.text()).contains("It is on hold for now", "1 Dock Lane", "Cancel order");
+    assertThat(page.html()).doesNotContain("is confirmed", "fraud", "stolen");
+    assertThat(browser.get("/store/orders").text()).contains("Order " + order, "On hold");
+
+    engine.orders().ship(id, NewShipment.of(plate, 1).alreadyLeft(), id + "/1").orElseThrow();
+    assertThat(browser.get(page.path()).text()).contains("A part of this order has shipped.");
+
+    engine.orders().releaseHold(id, "fraud-review").orElseThrow();
+    assertThat(browser.get(page.path()).text()).contains("is confirmed").doesNotContain("on hold");
   }
 
   @Test

@@ -91,7 +91,8 @@ final class DemoStorefrontTest {
 
     OrderId order = order(browser.checkOut(checkout, CONTACT));
     assertThat(payByCard(order).text()).contains("Thank you!");
-    assertThat(engine.orders().metadata(order)).isEqualTo(CONTACT);
+    assertThat(engine.orders().metadata(order))
+        .isEqualTo(with("email", "ada-" + plate + "@example.org"));
     assertThat(browser.get("/store/checkout").text()).contains("Nothing yet.");
   }
 
@@ -250,6 +251,23 @@ final class DemoStorefrontTest {
         .contains("can no longer be changed", "21 Mill Road")
         .doesNotContain("Cancel", "Too late");
     assertThat(act(order, "cancel").text()).contains("can no longer be cancelled");
+  }
+
+  @Test
+  void mailsPromiseDeliveryOnlyWhileOrderIsNotOnHold() {
+    OrderId order = buy(plate);
+    engine.orders().hold(order, "review").orElseThrow();
+    assertThat(myOrders().text()).doesNotContain("on hold");
+    payByCard(order);
+    assertThat(myOrders().text())
+        .contains("Order " + order + " is paid, and on hold for now.")
+        .doesNotContain("We will send it");
+
+    engine.orders().releaseHold(order, "review").orElseThrow();
+    assertThat(myOrders().text()).contains("is no longer on hold. We will send it to Ada");
+
+    engine.orders().hold(order, "address").orElseThrow();
+    assertThat(myOrders().text()).contains("Order " + order + " is on hold for now.");
   }
 
   @Test

@@ -141,6 +141,7 @@ final class StorefrontInBrowserTest {
     visit.find("input[name=name]").sendKeys("Ada");
     look("login");
     doubleClick("#log-in", "1 × Acme Canvas bag, M");
+    look("customer-checkout");
     click("#place", "We hold your items");
     click("#pay", "Pay by card");
     click("#debit", "Your payment is under way");
@@ -180,6 +181,10 @@ final class StorefrontInBrowserTest {
     click("#pay", "Pay by card");
     click("#card", "This order is confirmed.");
     look("paid-after-correction");
+    visit.engine().orders().hold(order, "review").orElseThrow();
+    visit.browser.navigate().refresh();
+    assertThat(text("main")).contains("On hold", "It is on hold for now");
+    look("on-hold");
 
     click("#cancel", "You cannot undo this.");
     click("#confirm-cancel", "To be refunded");

@@ -6,6 +6,7 @@ import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.examples.shop.storefront.Contact;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.user.UserId;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,22 @@ final class OrderMails implements OrderingEventHandler {
   @Override
   public void handle(OrderingEvent event) {
     switch (event.type()) {
-      case ORDER_PAID -> send(event, "is confirmed. We will send it to {address}.");
+      case ORDER_PAID ->
+          send(
+              event,
+              isIn(OrderState.ON_HOLD, event)
+                  ? "is paid, and on hold for now."
+                  : "is confirmed. We will send it to {address}.");
+      case ORDER_HELD -> {
+        if (isIn(OrderState.ON_HOLD, event)) {
+          send(event, "is on hold for now. We will contact you if we need anything.");
+        }
+      }
+      case ORDER_RELEASED -> {
+        if (isIn(OrderState.AWAITING_SHIPMENT, event)) {
+          send(event, "is no longer on hold. We will send it to {address}.");
+        }
+      }
       case ORDER_REOPENED -> send(event, "awaits payment again. We had confirmed it by mistake.");
       case ORDER_METADATA_CHANGED -> send(event, "now goes to {address}.");
       case ORDER_CANCELLED -> {
@@ -42,6 +58,12 @@ final class OrderMails implements OrderingEventHandler {
       }
       default -> {}
     }
+  }
+
+  /** Reads the order's current state, because an order in any state can have a hold. */
+  private boolean isIn(OrderState state, OrderingEvent event) {
+    OrderId order = Objects.requireNonNull(event.orderId());
+    return engine.orders().find(order).orElseThrow().state() == state;
   }
 
   /** Reads the order's current metadata, because an event contains no personal data. */

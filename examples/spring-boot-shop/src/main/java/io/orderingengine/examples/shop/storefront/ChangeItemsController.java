@@ -34,11 +34,11 @@ public final class ChangeItemsController {
 
   /**
    * Requires that credit has paid, nothing has shipped, and no goodwill refund would be lost. The
-   * new order must have the same user.
+   * new order must have the same user, and inherits any holds.
    */
   public boolean canChange(Order order) {
     return order.canCancel()
-        && order.state() == OrderState.AWAITING_SHIPMENT
+        && (order.state() == OrderState.AWAITING_SHIPMENT || order.state() == OrderState.ON_HOLD)
         && !order.otherRefunds().isPositive()
         && !order.heldFromProviders().isPositive()
         && visit.ownUsers().indexOf(order.userId()) == 0;

@@ -9,6 +9,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Quote;
+import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
@@ -55,7 +56,18 @@ final class CheckoutController {
     quote(priced.get(), model);
     model.addAttribute("key", cart.key() + "/" + CheckoutFlow.contents(priced.get()));
     model.addAttribute("contact", visit.draft().orElseGet(() -> knownContact(priced.get())));
+    model.addAttribute("accountEmail", accountEmail().orElse(null));
     return "checkout";
+  }
+
+  /**
+   * Returns the email address of the customer who is logged in. Her orders get no other address,
+   * because the console searches and exports the address of an order's user.
+   */
+  private Optional<String> accountEmail() {
+    return Optional.ofNullable(visit.customer())
+        .flatMap(customer -> engine.users().find(customer.id()))
+        .map(User::email);
   }
 
   private void quote(Checkout checkout, Model model) {
@@ -86,7 +98,8 @@ final class CheckoutController {
       @RequestParam Money amount,
       @RequestParam Map<String, String> fields) {
     Cart cart = visit.cart();
-    Contact contact = Contact.of(fields);
+    Contact typed = Contact.of(fields);
+    Contact contact = accountEmail().map(typed::withEmail).orElse(typed);
     if (contact.metadata().values().stream().allMatch(FormRules::fits)) {
       visit.keepDraft(contact);
     }

@@ -26,6 +26,10 @@ public record Contact(
     return of(Map.of("name", user.name(), "email", Objects.requireNonNullElse(user.email(), "")));
   }
 
+  Contact withEmail(String other) {
+    return new Contact(other, name, street, postcode, city, country);
+  }
+
   /** Returns all keys. */
   public Map<String, String> metadata() {
     Map<String, String> keys = new HashMap<>(address());

@@ -4,6 +4,7 @@ import static io.orderingengine.order.OrderState.AWAITING_PAYMENT;
 import static io.orderingengine.order.OrderState.AWAITING_SHIPMENT;
 import static io.orderingengine.order.OrderState.CANCELLED;
 import static io.orderingengine.order.OrderState.EXPIRED;
+import static io.orderingengine.order.OrderState.ON_HOLD;
 import static io.orderingengine.order.OrderState.PAYMENT_REVERSED;
 import static io.orderingengine.order.OrderState.REFUNDED;
 import static io.orderingengine.order.OrderState.SHIPPED;
@@ -53,6 +54,7 @@ public final class MyOrders {
           .inState(
               AWAITING_PAYMENT,
               AWAITING_SHIPMENT,
+              ON_HOLD,
               SHIPPED_UNPAID,
               SHIPPED,
               PAYMENT_REVERSED,

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(OrderingEngineExtension.class)
 final class MyOrdersTest {
@@ -66,6 +68,18 @@ final class MyOrdersTest {
         .extracting(OrderDetails::successor)
         .hasSize(10)
         .doesNotContainNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void heldOrderIsOnExactlyOneTab(boolean isCancelled) {
+    Order order = orders.checkout(cart.hold("review")).orElseThrow();
+    if (isCancelled) {
+      mine.cancel(order);
+    }
+
+    assertThat(mine.page(List.of(ada), isCancelled, null).items()).hasSize(1);
+    assertThat(mine.page(List.of(ada), !isCancelled, null).items()).isEmpty();
   }
 
   @Test
