@@ -316,14 +316,20 @@ abstract class JpaShopSuite {
 
   @Test
   void concurrentClaimsExchangesAndCreditsKeepUnitsAndMoney() throws Exception {
-    Consumer<Runnable> afterJpaQuery =
-        work ->
-            retries.byAnnotation(
-                () -> {
-                  greetings.count(); // MySQL takes its snapshot here
-                  work.run();
-                });
-    new AfterSalesScenario(engine, afterJpaQuery).run(CUSTOMERS);
+    new AfterSalesScenario(engine, this::afterJpaQuery).run(CUSTOMERS);
+  }
+
+  @Test
+  void heldOrdersShipOnceAndOnlyAfterTheirRelease() {
+    new HoldsScenario(engine, this::afterJpaQuery).run(CUSTOMERS);
+  }
+
+  private void afterJpaQuery(Runnable work) {
+    retries.byAnnotation(
+        () -> {
+          greetings.count(); // MySQL takes its snapshot here
+          work.run();
+        });
   }
 
   @Test
