@@ -56,7 +56,7 @@ public final class PlainShopMain {
         OrderId order = engine.orders().place(cart(engine)).orElseThrow().id();
         onCardPayment(engine, order, "charge-1", Money.of(4_000));
         while (warehouse.take().type() != EventType.ORDER_PAID) {
-          // The warehouse ships only paid orders.
+          // Skips the earlier events. A real warehouse also checks that the order is not on hold.
         }
         System.out.println("warehouse: received the ORDER_PAID event");
         System.out.println("customer:  cancels the order before it ships");

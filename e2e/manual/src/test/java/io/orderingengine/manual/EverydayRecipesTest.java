@@ -73,7 +73,8 @@ final class EverydayRecipesTest {
   // tag::recoverTopUp[]
   /** Cancels a debtor's unshipped purchases, and collects as much as her balance then holds. */
   void recover(UserId userId, OrderId topUpId, String key) {
-    OrderQuery unshipped = OrderQuery.all().ofUser(userId).inState(OrderState.AWAITING_SHIPMENT);
+    OrderQuery unshipped =
+        OrderQuery.all().ofUser(userId).inState(OrderState.AWAITING_SHIPMENT, OrderState.ON_HOLD);
     jdbi.useTransaction(
         handle -> {
           engine.orders().page(unshipped, PageRequest.newestFirst(100)).items().stream()
@@ -98,7 +99,7 @@ final class EverydayRecipesTest {
     Checkout one = Checkout.by(bob.id()).item(mug.id(), 1);
     engine.orders().ship(engine.orders().checkout(one).orElseThrow().id()).orElseThrow();
     engine.orders().checkout(one).orElseThrow();
-    engine.orders().checkout(one).orElseThrow();
+    engine.orders().checkout(one.hold("review")).orElseThrow();
     var chargeback = PaymentEvent.reversed("card-" + topUp, "dp", Money.of(40));
     engine.payments().record(topUp, chargeback).orElseThrow();
 

@@ -62,8 +62,13 @@ final class ExchangeRecipeTest {
         handle -> {
           OrderId id = orders.place(cart, key).orElseThrow().id();
           Refund refund = orders.asStoreCredit().grantRefund(old, returned, key).orElseThrow();
+          Order previous = orders.find(old).orElseThrow();
+          previous.holds().forEach(name -> orders.hold(id, name).orElseThrow());
           Order next = orders.payFromBalance(id, refund.toBalance()).orElseThrow();
           boolean wasInvoice = refund.deducted().isPositive();
+          if (wasInvoice && previous.termDays() != null) {
+            return orders.acceptOnTerms(id, previous.termDays()).orElseThrow();
+          }
           return wasInvoice ? orders.acceptUnpaid(id).orElseThrow() : next;
         });
   }
@@ -122,6 +127,20 @@ final class ExchangeRecipeTest {
     }
     orders.ship(next.id()).orElseThrow();
     assertEnd(1_000, price, balance);
+  }
+
+  @Test
+  void newOrderKeepsTheHoldsAndTheTermOfTheOldOne() {
+    OrderId old = orders.place(cart(mug, 1).hold("review")).orElseThrow().id();
+    orders.acceptOnTerms(old, 30).orElseThrow();
+
+    Order next = exchangeForPot(old, 1_500);
+
+    assertThat(next)
+        .extracting(Order::state, Order::termDays)
+        .containsExactly(OrderState.ON_HOLD, 30);
+    orders.releaseHold(next.id(), "review").orElseThrow();
+    assertThat(orders.ship(next.id()).orElseThrow().state()).isEqualTo(OrderState.SHIPPED_UNPAID);
   }
 
   /** A reduction would be shared with the cup that she already has. */

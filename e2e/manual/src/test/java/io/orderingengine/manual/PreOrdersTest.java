@@ -2,21 +2,29 @@ package io.orderingengine.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.event.Delivery;
+import io.orderingengine.event.EventType;
+import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.WaitsForStock;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.testing.TestShop;
+import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
@@ -43,8 +51,15 @@ final class PreOrdersTest {
   private static final class Warehouse {
     final Set<OrderId> orders = new LinkedHashSet<>();
 
-    void sendOnce(Order order) {
-      orders.add(order.id());
+    Runnable beforeSending = () -> {};
+
+    boolean sendOnce(Order order) {
+      beforeSending.run();
+      return orders.add(order.id());
+    }
+
+    void withdraw(OrderId id) {
+      orders.remove(id);
     }
   }
 
@@ -139,7 +154,14 @@ final class PreOrdersTest {
   void everyMinute() {
     OrderQuery settled = OrderQuery.all().placedBefore(clock.instant().minusSeconds(30));
     Page.stream(PageRequest.oldestFirst(1_000), page -> engine.orders().readyToShip(settled, page))
-        .forEach(warehouse::sendOnce);
+        .forEach(this::send);
+  }
+
+  void send(Order order) {
+    boolean isNew = warehouse.sendOnce(order);
+    if (isNew && !engine.orders().find(order.id()).orElseThrow().holds().isEmpty()) {
+      warehouse.withdraw(order.id()); // a hold has arrived since the poll
+    }
   }
 
   // end::warehouse[]
@@ -160,6 +182,95 @@ final class PreOrdersTest {
     engine.orders().cancel(preOrders.get(0)).orElseThrow();
     everyMinute();
     assertThat(warehouse.orders).hasSize(4).contains(preOrders.get(2));
+  }
+
+  // tag::withdraw[]
+  void handle(OrderingEvent event) {
+    if (event.type() == EventType.ORDER_HELD) {
+      warehouse.withdraw(event.orderId());
+    }
+  }
+
+  // end::withdraw[]
+
+  private OrderId settledOrderWithEvents() {
+    MaintenanceSettings.of(engine.maintenance()).eventDelivery(Delivery.to(this::handle));
+    engine.catalog().adjustStock(lp, 1).orElseThrow();
+    OrderId order = buy(lp).id();
+    clock.advance(Duration.ofMinutes(1));
+    return order;
+  }
+
+  private void hold(OrderId order) {
+    engine.orders().hold(order, "review").orElseThrow();
+    shop.runMaintenance();
+  }
+
+  private void assertSentOnlyAfterRelease(OrderId order) {
+    everyMinute();
+    assertThat(warehouse.orders).isEmpty();
+
+    warehouse.beforeSending = () -> {};
+    engine.orders().releaseHold(order, "review").orElseThrow();
+    everyMinute();
+    assertThat(warehouse.orders).containsExactly(order);
+  }
+
+  @Test
+  void heldOrderIsWithdrawnAndSentAgainAfterItsRelease() {
+    OrderId order = settledOrderWithEvents();
+    everyMinute();
+    assertThat(warehouse.orders).containsExactly(order);
+
+    hold(order);
+
+    assertSentOnlyAfterRelease(order);
+  }
+
+  @Test
+  void holdWhoseEventOvertakesThePollStillStopsTheParcel() {
+    OrderId order = settledOrderWithEvents();
+
+    warehouse.beforeSending = () -> hold(order);
+
+    assertSentOnlyAfterRelease(order);
+  }
+
+  @Test
+  void orderThatIsReleasedBeforeTheEventOfItsHoldIsSentAgain() {
+    OrderId order = settledOrderWithEvents();
+    engine.orders().hold(order, "review").orElseThrow();
+    engine.orders().releaseHold(order, "review").orElseThrow();
+    everyMinute();
+
+    shop.runMaintenance();
+    everyMinute();
+
+    assertThat(warehouse.orders).containsExactly(order);
+  }
+
+  private Outcome<Shipment> pack(OrderId orderId, String trackingNumber) {
+    Orders orders = engine.orders();
+    // tag::ifReady[]
+    NewShipment parcel = NewShipment.ofRest().reference(trackingNumber).ifReady();
+    Outcome<Shipment> outcome = orders.ship(orderId, parcel, orderId + "/" + trackingNumber);
+    // end::ifReady[]
+    return outcome;
+  }
+
+  @Test
+  void parcelWaitsAfterACountAndShipsWithTheSameKeyOnceItsUnitArrives() {
+    engine.catalog().adjustStock(lp, 2).orElseThrow();
+    OrderId first = buy(lp).id();
+    OrderId second = buy(lp).id();
+    engine.catalog().setStockOnHand(lp, 1).orElseThrow();
+
+    assertThat(pack(second, "1Z-2").rejection()).contains(new WaitsForStock(second, lp, 1, 0));
+    pack(first, "1Z-1").orElseThrow();
+    engine.catalog().adjustStock(lp, 1).orElseThrow();
+    pack(second, "1Z-2").orElseThrow();
+
+    assertThat(engine.catalog().stockLevel(lp)).contains(new StockLevel(lp, 0, 0, 0, 0));
   }
 
   @Test

@@ -17,6 +17,8 @@ import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.report.ProductSales;
+import io.orderingengine.report.SalesFigures;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
@@ -131,6 +133,26 @@ final class ReportsPageTest {
     // end::taxes[]
 
     assertThat(lines).containsExactly("19%: 1190, including 190", "no rate: 12000, including 0");
+  }
+
+  @Test
+  void productSalesAddUpToTheRevenue() {
+    engine.orders().refund(order.id(), Money.of(500)).orElseThrow();
+    ZoneId seoul = ZoneId.of("Asia/Seoul");
+    LocalDate first = LocalDate.ofInstant(order.createdAt(), seoul);
+    List<String> lines = new ArrayList<>();
+    // tag::productSales[]
+    ProductSales month = engine.reports().salesByProduct(first, first.plusDays(30), seoul);
+    for (var row : month.products().entrySet()) { // the highest revenue comes first
+      String name = engine.catalog().find(row.getKey()).orElseThrow().name();
+      SalesFigures figures = row.getValue();
+      lines.add(name + ": " + figures.unitsSold() + " sold, revenue " + figures.gross());
+    }
+    // end::productSales[]
+    assertThat(lines).containsExactly("Mug: 4 sold, revenue 12000");
+    assertThat(month.unallocated().refunds()).isEqualTo(Money.of(500));
+    assertThat(month.total().gross())
+        .isEqualTo(engine.reports().totals(first, first, seoul).total().net().total());
   }
 
   @Test
