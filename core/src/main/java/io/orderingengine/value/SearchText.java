@@ -33,12 +33,17 @@ public final class SearchText {
     return text.substring(start, end);
   }
 
-  /** Returns the form in which tracking numbers are compared: in one case, and without spaces. */
+  /**
+   * Returns the form in which tracking numbers are compared: in one case, and without spaces and
+   * hyphens.
+   */
   public static String foldReference(String text) {
     var folded = new StringBuilder(text.length());
     foldId(text)
         .chars()
-        .filter(each -> !isInvisible((char) each))
+        .filter(
+            each ->
+                !isInvisible((char) each) && Character.getType(each) != Character.DASH_PUNCTUATION)
         .forEach(each -> folded.append((char) each));
     return folded.toString();
   }

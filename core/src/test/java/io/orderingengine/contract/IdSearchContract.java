@@ -57,6 +57,19 @@ public abstract class IdSearchContract extends StoreContract {
   }
 
   @Test
+  void hyphensWithinATrackingNumberDoNotMatter() {
+    OrderId hyphens = shipped("a", "6012-3456-ab");
+    OrderId plain = shipped("b", "60123456AB");
+    OrderId dashes = shipped("c", "-6012 \u2013 3456\u2011Ab-");
+    shipped("d", "6012-3456-abc", "6012-3456", "6012.3456.ab");
+
+    for (String typed : List.of("60123456ab", "6012-3456-AB", "60-12 34\u201056ab")) {
+      assertThat(tracked(typed, 9)).containsExactly(dashes, plain, hyphens);
+    }
+    assertThat(tracked("-", 9)).isEmpty();
+  }
+
+  @Test
   void everySpellingFindsAllOthers() {
     List<List<String>> groups =
         List.of(

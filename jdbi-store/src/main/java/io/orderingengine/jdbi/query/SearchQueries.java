@@ -55,7 +55,7 @@ final class SearchQueries {
                 syntax.stringPlaceholder(),
                 syntax.noCacheCondition(),
                 syntax.limitClause());
-    return spellings(Table.USERS, "t.email", text, /* skipsSpaces= */ false).stream()
+    return spellings(Table.USERS, "t.email", text, /* skipsSeparators= */ false).stream()
         .flatMap(
             email ->
                 runner.rows(Table.USERS, where, List.of(syntax.toParameter(email), limit)).stream())
@@ -73,7 +73,7 @@ final class SearchQueries {
                 syntax.limitClause());
     List<Long> ids = new ArrayList<>();
     for (String reference :
-        spellings(Table.SHIPMENT_ITEMS, "t.reference", text, /* skipsSpaces= */ true)) {
+        spellings(Table.SHIPMENT_ITEMS, "t.reference", text, /* skipsSeparators= */ true)) {
       ids.addAll(
           runner.list(
               sql,
@@ -84,7 +84,7 @@ final class SearchQueries {
   }
 
   /** Returns the values of an indexed column that differ from the text only in case and padding. */
-  List<String> spellings(Table<?> table, String column, String text, boolean skipsSpaces) {
+  List<String> spellings(Table<?> table, String column, String text, boolean skipsSeparators) {
     String sql =
         "SELECT %s FROM %s AS t WHERE %s >= %s%s ORDER BY %3$s%s"
             .formatted(
@@ -96,7 +96,7 @@ final class SearchQueries {
                 syntax.nthRowClause(1));
     return SpellingSearch.find(
         text,
-        skipsSpaces,
+        skipsSeparators,
         from ->
             runner
                 .list(
