@@ -310,7 +310,7 @@ final class OrderPageInBrowserTest {
         .payments()
         .record(id, PaymentEvent.reversed("pi_3Qx" + id, "dispute", Money.of(1_500_000)))
         .orElseThrow();
-    // The third table appears only if a balance has paid.
+    // One of the tables appears only if a balance has paid.
     engine.orders().checkout(Checkout.by(customer).item(mug, 1)).orElseThrow();
     visit.emulateScreen(1_280, "light");
     for (String language : List.of("en", "ko")) {
@@ -318,7 +318,7 @@ final class OrderPageInBrowserTest {
       open("reports", ".wide");
       visit.screenshotOfPage("report-" + language);
       assertThat(visit.browser.findElements(By.cssSelector(".wide")))
-          .hasSize(3)
+          .hasSize(4)
           .allSatisfy(
               table ->
                   assertThat(table.getDomProperty("scrollWidth"))

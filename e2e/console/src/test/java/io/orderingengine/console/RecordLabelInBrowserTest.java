@@ -171,7 +171,14 @@ final class RecordLabelInBrowserTest {
     OrderId older = pay(cart);
     OrderId newer = pay(cart.item(lp, 2));
     engine.catalog().adjustStock(lp, 3).orElseThrow();
-    engine.catalog().setStockLevel(lp, 3, 0, null).orElseThrow();
+    visit.open("/ordering-engine/orders?option=" + lp);
+    visit.follow("Refund only these units");
+    assertFitsBothWidths("still-expected");
+    visit.follow("Change incoming units");
+    visit.fill("incoming", "0");
+    visit.follow("Change incoming units");
+    visit.follow("Change incoming units");
+    assertThat(visit.text()).contains("Refund 1 order");
 
     visit.open("/ordering-engine/shortages");
     assertFitsBothWidths("shortages");
@@ -201,6 +208,8 @@ final class RecordLabelInBrowserTest {
 
     visit.open("/ordering-engine/");
     assertFitsBothWidths("overview");
+    visit.open("/ordering-engine/products");
+    assertFitsBothWidths("products");
     visit.open("/ordering-engine/orders?state=AWAITING_SHIPMENT");
     assertFitsBothWidths("to-ship");
     visit.follow("Waiting for stock");

@@ -59,6 +59,8 @@ async function keepFresh() {
   setTimeout(keepFresh, 1000 * main.dataset.refresh);
 }
 
+const showAlert = () => main.querySelector('[role=alert]')?.scrollIntoView({ block: 'center' });
+
 /** Submits the batches of a bulk action one after the other. After a failure, the form stays for a retry. */
 async function runBatches(form) {
   while (form) {
@@ -73,9 +75,11 @@ async function runBatches(form) {
       note.textContent = form.dataset.interrupted;
       main.querySelector('.banner')?.remove();
       main.prepend(note);
+      showAlert();
       return;
     }
     replace(content);
+    showAlert();
     form = response.ok && main.querySelector('form[data-interrupted]');
   }
 }

@@ -43,6 +43,8 @@ final class AllFormsTest extends MoneyFormFixture {
           "option-external-id",
           "coupon-external-id",
           "accept",
+          "hold",
+          "release",
           "metadata",
           "ship",
           "ship-orders",

@@ -40,7 +40,7 @@ final class BulkTrackingTest {
     shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
     shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
 
-    assertThat(review).contains("value=\"ship-orders-v2\"");
+    assertThat(review).contains("value=\"ship-orders-v3\"");
     assertThat(shipped()).containsExactly("1Z-1", "null", "1Z-3");
   }
 

@@ -150,16 +150,16 @@ final class ClosingAMonthTest {
     orders.cancel(cancelled).orElseThrow();
 
     assertThat(export("taxes.csv").sum("Tax")).as("only the paid order").isEqualTo(100);
-    assertThat(shop.text("orders")).contains("Export tax by invoice date");
-    assertThat(ExportedTable.of(shop, "invoice-taxes.csv").lines().stream().skip(1))
+    assertThat(shop.text("reports")).contains("Export invoices");
+    assertThat(ExportedTable.of(shop, "invoices.csv?first=2026-04-01").lines().stream().skip(1))
         .map(row -> row.get(0) + " " + String.join(" ", row.subList(3, 8)))
         .containsExactlyInAnyOrder(
-            "2026-04-01 Order 19 10000 1900 11900",
-            "2026-04-01 Order 10 1000 100 1100",
-            "2026-05-01 Credit note 1 10 -1000 -100 -1100",
-            "2026-04-01 Order 10 3000 300 3300",
-            "2026-05-01 Credit note 1 10 -1000 -100 -1100",
-            "2026-05-01 Cancelled 10 -2000 -200 -2200");
+            "2026-04-01 Invoice 19 10000 1900 11900",
+            "2026-04-01 Invoice 10 1000 100 1100",
+            "2026-05-01 Cancellation 10 -1000 -100 -1100",
+            "2026-04-01 Invoice 10 3000 300 3300",
+            "2026-05-01 Credit note 10 -1000 -100 -1100",
+            "2026-05-01 Cancellation 10 -2000 -200 -2200");
   }
 
   @Test
@@ -170,7 +170,7 @@ final class ClosingAMonthTest {
     orders.voidShipment(id, orders.shipments(id).get(0).id()).orElseThrow();
     orders.cancel(id).orElseThrow();
 
-    ExportedTable file = ExportedTable.of(shop, "invoice-taxes.csv");
+    ExportedTable file = ExportedTable.of(shop, "invoices.csv?first=2026-04-01");
     assertThat(file.lines().stream().skip(1))
         .map(row -> row.get(0) + " " + row.get(6))
         .containsExactly("2026-04-01 200", "2026-05-01 -200");

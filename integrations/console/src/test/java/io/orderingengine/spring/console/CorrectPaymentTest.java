@@ -65,7 +65,7 @@ final class CorrectPaymentTest {
   }
 
   private Stream<String> invoiceTaxes() throws Exception {
-    return ExportedTable.of(shop, "invoice-taxes.csv").lines().stream()
+    return ExportedTable.of(shop, "invoices.csv").lines().stream()
         .skip(1)
         .map(row -> String.join(" ", row.get(0), row.get(3), row.get(6)));
   }
@@ -142,14 +142,14 @@ final class CorrectPaymentTest {
     shop.advanceTime(Duration.ofDays(1));
     receive("manual-8", 22_40);
 
-    assertThat(closed).containsExactly("2026-03-01 Order 3.00", "2026-03-01 Credit note 1 -0.60");
+    assertThat(closed).containsExactly("2026-03-01 Invoice 3.00", "2026-03-01 Credit note -0.60");
     assertThat(invoiceTaxes())
         .containsExactly(
             closed.get(0),
             closed.get(1),
-            "2026-03-03 Payment corrected -2.40",
-            "2026-03-04 Order 3.00",
-            "2026-03-04 Credit note 1 -0.60");
+            "2026-03-03 Cancellation -2.40",
+            "2026-03-04 Invoice 3.00",
+            "2026-03-04 Credit note -0.60");
   }
 
   @Test
@@ -162,7 +162,7 @@ final class CorrectPaymentTest {
 
     correct("0");
 
-    assertThat(invoiceTaxes()).containsExactly("2026-03-01 Order 3.00");
+    assertThat(invoiceTaxes()).containsExactly("2026-03-01 Invoice 3.00");
   }
 
   @Test

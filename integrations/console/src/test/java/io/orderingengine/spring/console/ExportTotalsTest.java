@@ -168,7 +168,9 @@ final class ExportTotalsTest {
               row.couponId(),
               row.isExpired(),
               row.ownDiscount(),
-              row.openPayments(), row.holds(), row.termDays());
+              row.openPayments(),
+              row.holds(),
+              row.termDays());
       store.commit(Changes.builder().update(Table.ORDERS, row, imported).build());
       log.add("imported");
     }

@@ -53,7 +53,7 @@ final class OrderListPageTest {
     OrderId unpaid = shop.engine.orders().place(Checkout.by(ada).item(mug, 2)).orElseThrow().id();
 
     assertThat(shop.text("orders"))
-        .contains("|Status|All|To ship|Waiting for stock|Awaiting payment|");
+        .contains("|Status|All|To ship|Waiting for stock|On hold|Awaiting payment|");
     assertThat(listed("orders?state=AWAITING_SHIPMENT")).containsExactly(paid);
     assertThat(listed("orders?state=AWAITING_PAYMENT")).containsExactly(unpaid);
     assertThat(listed("orders?least=3801")).containsExactly(unpaid);

@@ -135,6 +135,8 @@ final class SampledStatesTest {
                 "bank",
                 "tracking",
                 "T1",
+                "name",
+                "fraud",
                 "newKey",
                 "phone",
                 "newValue",

@@ -72,7 +72,8 @@ final class PageCostTest {
       List.of(
           "payments.csv?" + DAY,
           "journal.csv?" + DAY,
-          "invoice-taxes.csv?" + MONTH,
+          "invoices.csv?" + DAY,
+          "product-sales.csv?" + DAY,
           "orders.csv?" + MONTH,
           "act?do=cancel-orders&option={best}",
           "act?do=cancel-orders&option={slow}",
@@ -81,6 +82,7 @@ final class PageCostTest {
           "orders?option={best}",
           "orders?coupon={coupon}",
           "orders?state=AWAITING_SHIPMENT",
+          "orders?state=ON_HOLD",
           "orders?state=AWAITING_PAYMENT",
           "orders?state=SHIPPED",
           "orders?state=EXPIRED",
@@ -95,7 +97,7 @@ final class PageCostTest {
           "find?q=month{order}");
 
   /** The requests whose answer grows with the history. */
-  private static final Set<String> GROWING = Set.of("orders.csv", "invoice-taxes.csv", "coupons");
+  private static final Set<String> GROWING = Set.of("orders.csv", "coupons");
 
   private static EmbeddedPostgres server;
   private static Shop young;

@@ -15,10 +15,11 @@ public final class FormCodes {
   private static final Map<String, String> POSTED =
       Map.ofEntries(
           entry("waive", "waive-v2"), // amount
+          entry("accept", "accept-v2"), // days
           entry("incoming", "incoming-v2"), // onHand
           entry("confirm", "confirm-v2"), // bankReference
           entry("ship", "ship-v2"), // tracking
-          entry("ship-orders", "ship-orders-v2"), // tracking
+          entry("ship-orders", "ship-orders-v3"), // v2: tracking; v3: omissions
           entry("already-left", "already-left-v2"), // tracking
           entry("refund-store-credit", "refund-store-credit-v2"), // amount
           entry("refund", "refund-v3"), // v2: refundTo and preview; v3: the review
@@ -27,6 +28,8 @@ public final class FormCodes {
   /** The other codes that scripts may post, each with its action. */
   private static final Map<String, String> SUPERSEDED =
       Map.of(
+          "ship-orders-v2",
+          "ship-orders",
           "refund-v2",
           "refund",
           "refund-items-v2",

@@ -9,6 +9,7 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.ActionResultType;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.PreparedAction.ActionTarget;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.StockFigure;
@@ -40,8 +41,7 @@ public final class IncomingAction {
     var html = new LocalizedHtml(context);
     boolean hasShelf = level.onHand() >= 0;
     return new PreparedAction(
-            new StockActions(engine)
-                .target(context, option, level.incoming() + "@" + level.onHand(), level),
+            target(),
             tag(
                 "div",
                 html.prefilled(CODE, Message.NEW_INCOMING, "" + level.incoming()),
@@ -49,6 +49,21 @@ public final class IncomingAction {
                 html.hint(hasShelf ? Message.BOTH_FIGURES_HINT : Message.INCOMING_HINT)),
             this::save)
         .withReview(StockActions.review(this::effect));
+  }
+
+  /** If the form was opened from a refund of missing units, it leads back there. */
+  private ActionTarget target() {
+    ActionTarget own =
+        new StockActions(engine)
+            .target(context, option, level.incoming() + "@" + level.onHand(), level);
+    String refund = "act?do=refund-units&units=missing&";
+    String address =
+        switch (context.parameter("list")) {
+          case "option" -> refund + "option=" + option.id();
+          case "product" -> refund + "product=" + option.productId();
+          default -> own.address();
+        };
+    return new ActionTarget(address, own.name(), own.seen(), own.facts(), own.history());
   }
 
   private boolean hasOnHand() {

@@ -3,10 +3,12 @@ package io.orderingengine.spring.console.internal.catalog;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
@@ -19,11 +21,9 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the products by name, with a search by name, brand, option or SKU. */
@@ -62,27 +62,38 @@ public record ProductsPage(OrderingEngine engine, PageReadLimiter reads) impleme
             "products",
             html.field("name", Message.PRODUCT_SEARCH, ""),
             html.dropDown("stock", Message.STOCK, stocks, stock)),
-        stock.equals("low")
-            ? lowStock(page, html)
-            : html.table(
-                COLUMNS, page.products().stream().map(each -> row(each, context)).toList()),
+        table(page, stock.equals("low"), html),
         number < page.pageCount() ? html.link(next, Message.MORE) : null);
   }
 
-  /** Renders the products with a further column, because their total stock hides a low option. */
-  private static Html lowStock(ProductPage page, LocalizedHtml html) {
+  /**
+   * Has a column of incoming units if a product has any. The list of low stock names the options,
+   * because a product's total stock hides them.
+   */
+  private Html table(ProductPage page, boolean isLow, LocalizedHtml html) {
+    Map<ProductOptionId, Long> incoming =
+        new BatchReads(engine)
+            .incoming(
+                page.products().stream()
+                    .flatMap(product -> product.options().stream())
+                    .map(ProductOption::id)
+                    .toList());
     List<List<@Nullable Object>> rows = new ArrayList<>();
     for (var match : page.matches()) {
-      List<@Nullable Object> cells = new ArrayList<>(row(match.product(), html.context()));
-      cells.add(
-          Html.tag(
-              "span",
-              Map.of("class", "links"),
-              match.options().stream().map(ProductsPage::unitsLeft).toList()));
+      List<@Nullable Object> cells = row(match.product(), incoming, html.context());
+      if (isLow) {
+        cells.add(
+            Html.tag(
+                "span",
+                Map.of("class", "links"),
+                match.options().stream().map(ProductsPage::unitsLeft).toList()));
+      }
       rows.add(cells);
     }
-    return html.table(
-        Stream.concat(COLUMNS.stream(), Stream.of(Message.RUNS_OUT_NEXT)).toList(), rows);
+    List<Message> columns = new ArrayList<>(COLUMNS);
+    columns.addAll(incoming.isEmpty() ? List.of() : List.of(Message.INCOMING));
+    columns.addAll(isLow ? List.of(Message.RUNS_OUT_NEXT) : List.of());
+    return html.table(columns, rows);
   }
 
   private static Html unitsLeft(ProductOption option) {
@@ -90,22 +101,34 @@ public record ProductsPage(OrderingEngine engine, PageReadLimiter reads) impleme
     return Links.to(EntityType.OPTION, option.id().value(), name + option.stock());
   }
 
-  private static List<@Nullable Object> row(Product product, PageContext context) {
+  private static List<@Nullable Object> row(
+      Product product, Map<ProductOptionId, Long> incoming, PageContext context) {
     List<ProductOption> options = product.options();
-    return Arrays.asList(
-        Links.to(product),
-        status(options.stream().filter(ProductOption::forSale).toList(), context),
-        prices(options.stream().map(ProductOption::price).distinct().sorted().toList(), context),
-        options.size(),
-        StockFigure.total(options));
+    List<@Nullable Object> cells = new ArrayList<>();
+    cells.add(Links.to(product));
+    cells.add(status(options.stream().filter(ProductOption::forSale).toList(), incoming, context));
+    cells.add(
+        prices(options.stream().map(ProductOption::price).distinct().sorted().toList(), context));
+    cells.add(options.size());
+    cells.add(StockFigure.total(options));
+    if (!incoming.isEmpty()) {
+      long units = options.stream().mapToLong(each -> incoming.getOrDefault(each.id(), 0L)).sum();
+      cells.add(units == 0 ? null : units);
+    }
+    return cells;
   }
 
-  private static Html status(List<ProductOption> forSale, PageContext context) {
+  private static Html status(
+      List<ProductOption> forSale, Map<ProductOptionId, Long> incoming, PageContext context) {
     if (forSale.isEmpty()) {
       return StatusBadge.CLOSED.of(Message.OFF_SALE, context);
     }
-    return forSale.stream().allMatch(option -> option.stock() == 0)
-        ? StatusBadge.PROBLEM.of(Message.SOLD_OUT, context)
+    if (forSale.stream().allMatch(option -> option.stock() == 0)) {
+      return StatusBadge.PROBLEM.of(Message.SOLD_OUT, context);
+    }
+    return forSale.stream()
+            .allMatch(option -> option.stock() <= incoming.getOrDefault(option.id(), 0L))
+        ? StatusBadge.NOTICE.of(Message.ONLY_INCOMING, context)
         : StatusBadge.GOOD.of(Message.FOR_SALE, context);
   }
 

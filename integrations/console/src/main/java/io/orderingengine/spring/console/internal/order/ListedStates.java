@@ -1,5 +1,6 @@
 package io.orderingengine.spring.console.internal.order;
 
+import static io.orderingengine.spring.console.internal.text.Html.tag;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -7,6 +8,7 @@ import static java.util.stream.Collectors.toList;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -44,7 +46,20 @@ public record ListedStates(Set<OrderId> replaced, Set<OrderId> waiting) {
     }
     return waiting.contains(order.id())
         ? StatusBadge.NOTICE.of(Message.WAITING_FOR_STOCK, context)
-        : StatusBadge.orLabel(order.state(), context);
+        : withHolds(context, order);
+  }
+
+  /** Returns the order's state, followed by the holds that keep it from shipping. */
+  public static Object withHolds(PageContext context, Order order) {
+    Object state = StatusBadge.orLabel(order.state(), context);
+    return OrderStates.isOnHold(order)
+        ? tag(
+            "span",
+            order.state() == OrderState.ON_HOLD ? null : List.of(state, " "),
+            StatusBadge.orLabel(OrderState.ON_HOLD, context),
+            " ",
+            tag("small", String.join(", ", order.holds())))
+        : state;
   }
 
   public Object status(PageContext context, OrderWithAccount listed) {

@@ -63,7 +63,7 @@ public record OrderForm(OrderingEngine engine, PageContext context, Order order)
     return isScripted() ? order.version() : context.number(PageContext.SEEN);
   }
 
-  private boolean isScripted() {
+  public boolean isScripted() {
     return context.parameter(PageContext.SEEN).isEmpty();
   }
 

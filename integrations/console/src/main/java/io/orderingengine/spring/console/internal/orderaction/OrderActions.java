@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.orderaction;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -17,6 +18,7 @@ import io.orderingengine.spring.console.internal.order.RefundDestination;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
+import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -24,6 +26,7 @@ import java.util.function.Supplier;
 
 /** Prepares the actions that cancel an order, or accept it unpaid. */
 public record OrderActions(OrderingEngine engine) {
+  private static final String DAYS = "days";
 
   public PreparedAction cancel(PageContext context) {
     var form = OrderForm.read(engine, context);
@@ -83,7 +86,7 @@ public record OrderActions(OrderingEngine engine) {
             form.items(),
             warning,
             refundInputs(form, refund),
-            OrderStates.canRecordLeft(form.order())
+            OrderStates.isStoppedByReversal(form.order())
                 ? Html.note("review", context.translate(Message.REVERSED_ADVICE))
                 : null,
             RestockField.render(form.html()),
@@ -133,11 +136,26 @@ public record OrderActions(OrderingEngine engine) {
     Order order = form.order();
     return new PreparedAction(
             form.target(),
-            tag("div", form.items(), form.html().hint(Message.ACCEPT_UNPAID_HINT)),
-            () ->
-                form.orders()
-                    .acceptUnpaid(order.id())
-                    .map(after -> ActionResult.fromVersions(order, after)))
+            tag(
+                "div",
+                form.items(),
+                form.html().hint(Message.ACCEPT_UNPAID_HINT),
+                form.html().field(DAYS, Message.TERM_DAYS, ""),
+                form.html().hint(Message.TERM_HINT)),
+            () -> accept(form).map(after -> ActionResult.fromVersions(order, after)))
         .offeredIf(form.preview().acceptUnpaid(), context);
+  }
+
+  private static Outcome<Order> accept(OrderForm form) {
+    String days = form.context().parameter(DAYS);
+    Orders orders = form.orders();
+    if (days.isEmpty()) {
+      return orders.acceptUnpaid(form.order().id());
+    }
+    try {
+      return orders.acceptOnTerms(form.order().id(), Integer.parseInt(days));
+    } catch (NumberFormatException | InvalidArgumentException invalid) {
+      throw new InvalidInputException(DAYS, form.context().translate(Message.TERM_INVALID));
+    }
   }
 }

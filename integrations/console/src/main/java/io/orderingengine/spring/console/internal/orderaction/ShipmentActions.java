@@ -41,15 +41,21 @@ public record ShipmentActions(OrderingEngine engine) {
     return prepare(context, false);
   }
 
-  /** Prepares the action that records a parcel despite a chargeback, because it has left. */
+  /** Prepares the action that records a parcel despite a chargeback or a hold. */
   public PreparedAction recordLeft(PageContext context) {
     return prepare(context, true);
+  }
+
+  /** Returns false where the action would do the work of a hidden Ship. */
+  public static boolean offersRecordLeft(Order order, PageContext context) {
+    return OrderStates.isStoppedByReversal(order)
+        || (OrderStates.isStoppedOnlyByHold(order) && !context.rules().isHidden("ship"));
   }
 
   private PreparedAction prepare(PageContext context, boolean hasLeft) {
     var form = OrderForm.read(engine, context);
     Order order = form.order();
-    if (OrderStates.canShip(order)) {
+    if (OrderStates.canShip(order) || OrderStates.isStoppedOnlyByHold(order)) {
       context.requireNotHidden("ship");
     }
     LocalizedHtml html = form.html();
@@ -69,10 +75,17 @@ public record ShipmentActions(OrderingEngine engine) {
                     .map(units -> row(html, units, units.ready(waiting)))
                     .toList()),
             hasLeft
-                ? Html.note("review", context.translate(Message.RECORD_LEFT_HINT))
+                ? Html.note(
+                    "review",
+                    context.translate(
+                        OrderStates.isStoppedByReversal(order)
+                            ? Message.RECORD_LEFT_HINT
+                            : Message.RECORD_LEFT_HELD_HINT))
                 : html.hint(Message.SHIP_HINT),
             new MetadataAction(form).list(),
             html.field(TRACKING, Message.OPTIONAL_TRACKING, ""));
+    Message notShippable =
+        OrderStates.isOnHold(order) ? Message.LEFT_OUT_HELD : Message.NOTHING_TO_SHIP;
     boolean isPossible = hasLeft ? OrderStates.canRecordLeft(order) : OrderStates.canShip(order);
     return new PreparedAction(
             context.parameter("list").isEmpty() ? form.target() : form.target(Addresses.TO_SHIP),
@@ -82,8 +95,7 @@ public record ShipmentActions(OrderingEngine engine) {
                     form.keyedOrders().ship(order.id(), entered(form, hasLeft), context.keyOrNew()),
                     ActionResult::of))
         .offeredIf(
-            isPossible,
-            context.translate(hasLeft ? Message.ONLY_AFTER_REVERSAL : Message.NOTHING_TO_SHIP))
+            isPossible, context.translate(hasLeft ? Message.ONLY_AFTER_REVERSAL : notShippable))
         .withEngineReplay();
   }
 
@@ -111,7 +123,11 @@ public record ShipmentActions(OrderingEngine engine) {
     }
     String tracking = context.parameter(TRACKING);
     shipment = tracking.isEmpty() ? shipment : shipment.reference(tracking);
-    return hasLeft ? shipment.alreadyLeft() : shipment;
+    if (hasLeft) {
+      return shipment.alreadyLeft();
+    }
+    // A script reports a warehouse's parcel, whose delivery may not have been counted yet.
+    return form.isScripted() ? shipment : shipment.ifReady();
   }
 
   public PreparedAction voidShipment(PageContext context) {

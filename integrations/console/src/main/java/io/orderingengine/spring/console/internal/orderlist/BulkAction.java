@@ -3,7 +3,6 @@ package io.orderingengine.spring.console.internal.orderlist;
 import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.order.Order;
 import io.orderingengine.spring.console.internal.action.ActionLog;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.order.ListedStates;
@@ -23,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -190,36 +190,44 @@ public record BulkAction(
             remaining == 0
                 ? back
                 : new BulkForm(type, html, run.remaining, back).next(run.fields())),
-        run.skipped.isEmpty() ? null : skipped(html, run));
+        run.skipped.isEmpty() ? null : skipped(command, html, run));
   }
 
   /**
    * Renders the list of skipped orders. After the last batch, also shows the current state of the
    * first {@link #MAX_LOOKUPS} orders.
    */
-  private Html skipped(LocalizedHtml html, BulkActionProgress run) {
+  private Html skipped(BulkCommand command, LocalizedHtml html, BulkActionProgress run) {
     List<List<Object>> rows = new ArrayList<>();
     for (DisplayedOrder order : run.skipped) {
-      Object state =
+      List<Object> bare = List.of(Links.to(order.id()), "");
+      rows.add(
           run.remaining.isEmpty() && rows.size() < MAX_LOOKUPS
               ? PreparedAction.afterCommit(
-                  () ->
-                      engine
-                          .orders()
-                          .find(order.id())
-                          .map(found -> state(found, html.context()))
-                          .orElse(""),
-                  "")
-              : "";
-      rows.add(List.of(Links.to(order.id()), state));
+                  () -> row(command, order, html.context()).orElse(bare), bare)
+              : bare);
     }
+    List<Message> columns = List.of(Message.ORDER, Message.STATUS, Message.REASON);
+    int used = rows.stream().mapToInt(List::size).max().orElseThrow();
     return html.section(
         Message.SKIPPED,
         html.hint(Message.SKIPPED_HINT),
-        html.table(List.of(Message.ORDER, Message.STATUS), rows));
+        html.table(columns.subList(0, used), rows));
   }
 
-  private Object state(Order order, PageContext context) {
-    return ListedStates.of(engine, List.of(order)).state(context, order);
+  private Optional<List<Object>> row(
+      BulkCommand command, DisplayedOrder shown, PageContext context) {
+    return engine
+        .orders()
+        .find(shown.id())
+        .map(
+            order -> {
+              ListedStates states = ListedStates.of(engine, List.of(order));
+              Object state = states.state(context, order);
+              Html reason = command.whySkipped(shown, order, states);
+              return reason == null
+                  ? List.of(Links.to(order.id()), state)
+                  : List.of(Links.to(order.id()), state, reason);
+            });
   }
 }

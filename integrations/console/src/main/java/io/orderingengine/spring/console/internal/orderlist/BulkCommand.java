@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.orderlist;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
+import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.value.Outcome;
@@ -44,6 +45,11 @@ interface BulkCommand {
    * operator submitted the same action first.
    */
   boolean isAlreadyDone(Order order);
+
+  /** Returns why an order was skipped, or null if the action shows only the order's state. */
+  default @Nullable Html whySkipped(DisplayedOrder shown, Order order, ListedStates states) {
+    return null;
+  }
 
   /** Returns the operator's choices, which each batch passes on to the next. */
   default Map<String, String> choices() {

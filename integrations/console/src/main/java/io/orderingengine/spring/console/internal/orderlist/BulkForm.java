@@ -22,16 +22,20 @@ record BulkForm(BulkType type, LocalizedHtml html, Collection<DisplayedOrder> or
     return render(state, List.of(), Message.CONTINUE);
   }
 
+  static String label(Message button, int orders, PageContext context) {
+    return context.translate(
+        button,
+        orders == 1
+            ? context.translate(Message.ONE_ORDER)
+            : context.translate(Message.ORDER_COUNT, orders));
+  }
+
   private Html render(Map<String, ?> state, List<Html> inputs, Message button) {
     PageContext context = html.context();
     Map<String, Object> fields = new TreeMap<>(context.parameters(OrderListFilter.FIELDS));
     fields.putAll(state);
     fields.put("orders", DisplayedOrder.encode(List.copyOf(orders)));
     fields.put("do", FormCodes.posted(type.code));
-    String count =
-        orders.size() == 1
-            ? context.translate(Message.ONE_ORDER)
-            : context.translate(Message.ORDER_COUNT, orders.size());
     Money total = DisplayedOrder.sum(orders);
     String payout =
         total.isPositive()
@@ -42,6 +46,6 @@ record BulkForm(BulkType type, LocalizedHtml html, Collection<DisplayedOrder> or
         fields,
         Map.of("data-interrupted", context.translate(Message.INTERRUPTED)),
         inputs,
-        html.buttons(type.title, context.translate(button, count) + payout, back));
+        html.buttons(type.title, label(button, orders.size(), context) + payout, back));
   }
 }

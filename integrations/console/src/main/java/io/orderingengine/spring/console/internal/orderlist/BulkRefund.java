@@ -22,7 +22,11 @@ import java.util.function.Predicate;
 /** Refunds all the money of whole orders. Their units stay reserved. */
 record BulkRefund(OrderingEngine engine, Clock clock, PageContext context) implements BulkCommand {
   private static final Set<OrderState> STATES =
-      Set.of(OrderState.AWAITING_SHIPMENT, OrderState.SHIPPED, OrderState.REFUNDED);
+      Set.of(
+          OrderState.AWAITING_SHIPMENT,
+          OrderState.ON_HOLD,
+          OrderState.SHIPPED,
+          OrderState.REFUNDED);
 
   @Override
   public OrderSearchResult select() {

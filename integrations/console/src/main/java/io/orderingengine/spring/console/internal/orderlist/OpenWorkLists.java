@@ -3,19 +3,25 @@ package io.orderingengine.spring.console.internal.orderlist;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
+import io.orderingengine.report.OpenInvoice;
 import io.orderingengine.report.Reports;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
+import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.order.OrderStates;
+import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
+import io.orderingengine.spring.console.internal.page.StatusBadge;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,6 +67,44 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         orderColumns(Message.CREATED),
         order -> row(context, order, order.createdAt()),
         context);
+  }
+
+  public Html openInvoices(PageContext context) {
+    return show(
+        new Listing<>(
+            Addresses.OPEN_INVOICES,
+            Message.OPEN_INVOICES,
+            Message.OPEN_INVOICES_HINT,
+            (reports, page) -> reports.openInvoices(context.zone(), page)),
+        List.of(
+            Message.ORDER,
+            Message.CUSTOMER,
+            Message.INVOICE_DATE,
+            Message.DUE_DATE,
+            Message.AGE,
+            Message.AMOUNT_DUE,
+            Message.CHANGE),
+        invoice ->
+            Arrays.asList(
+                Links.to(invoice.order().id()),
+                Links.toCustomer(engine, invoice.order()),
+                invoice.issuedOn(),
+                dueDate(invoice, context),
+                context.days(invoice.ageInDays()),
+                invoice.order().toPay(),
+                new LocalizedHtml(context)
+                    .actionLink("confirm", Message.RECORD_PAYMENT, invoice.order(), Map.of())),
+        context);
+  }
+
+  private static Object dueDate(OpenInvoice invoice, PageContext context) {
+    LocalDate due = invoice.dueOn();
+    if (due == null) {
+      return Message.ON_DELIVERY;
+    }
+    return invoice.issuedOn().plusDays(invoice.ageInDays()).isAfter(due)
+        ? Html.tag("span", due, " ", StatusBadge.PROBLEM.of(Message.OVERDUE, context))
+        : due;
   }
 
   public Html refundedUnshippedOrders(PageContext context) {
@@ -144,7 +188,7 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         Links.to(order.id()),
         time,
         Links.toCustomer(engine, order),
-        order.state(),
+        ListedStates.withHolds(context, order),
         DisplayedItems.of(engine, order).summary(),
         order.toPay(),
         nextSteps(new LocalizedHtml(context), order));
@@ -159,7 +203,7 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
     if (OrderStates.canShip(order)) {
       links.add(html.actionLink("ship", Message.SHIP, order, Map.of()));
     }
-    if (OrderStates.canRecordLeft(order)) {
+    if (ShipmentActions.offersRecordLeft(order, html.context())) {
       links.add(html.actionLink("already-left", Message.RECORD_LEFT, order, Map.of()));
     }
     if (order.toPay().isPositive()) {

@@ -13,6 +13,7 @@ import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.OrderWithAccount;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.report.ChargeColumns;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
         taxes.isEmpty() ? Map.of() : engine.reports().netTax(taxes.keySet());
     Map<OrderId, Map<String, String>> metadata = engine.orders().metadata(ids);
     Function<Order, DisplayedItems> items = DisplayedItems.of(engine, batch);
+    Set<OrderId> waiting = new BatchReads(engine).waitingForStock(batch);
     Map<UserId, Optional<User>> customers = new HashMap<>();
     return OrderWithAccount.read(engine, batch)
         .map(
@@ -100,6 +103,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
                   ChargeColumns.append(
                       row(
                           each,
+                          waiting.contains(id) ? Message.WAITING_FOR_STOCK : each.order().state(),
                           name,
                           items.apply(each.order()),
                           waived.getOrDefault(id, Money.ZERO)),
@@ -144,14 +148,14 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
   }
 
   private static List<@Nullable Object> row(
-      OrderWithAccount listed, String customer, DisplayedItems items, Money waived) {
+      OrderWithAccount listed, Enum<?> state, String customer, DisplayedItems items, Money waived) {
     Order order = listed.order();
     OrderAccount account = listed.account();
     return Arrays.asList(
         order.id().value(),
         order.externalId(),
         order.createdAt(),
-        order.state(),
+        state,
         order.userId().value(),
         customer,
         items.summary(),

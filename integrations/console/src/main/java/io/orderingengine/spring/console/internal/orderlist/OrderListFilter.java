@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The filter of the order list, which selects the orders to view, export, cancel or refund. An
  * invalid condition is an error, because ignoring it would select more orders than intended. Orders
- * that await shipment are sorted oldest first, and others newest first. Not thread-safe.
+ * that await shipment or are on hold are sorted oldest first, and others newest first. Not
+ * thread-safe.
  */
 final class OrderListFilter {
   static final String[] FIELDS = {
@@ -120,7 +121,7 @@ final class OrderListFilter {
   }
 
   private boolean isOldestFirst() {
-    return isToShip() || isWaiting();
+    return isToShip() || isWaiting() || state().equals(OrderState.ON_HOLD.name());
   }
 
   private String state() {
@@ -376,6 +377,7 @@ final class OrderListFilter {
     Map<String, Enum<?>> states = new LinkedHashMap<>(Map.of("", Message.ALL));
     states.put(OrderState.AWAITING_SHIPMENT.name(), OrderState.AWAITING_SHIPMENT);
     states.put(Addresses.WAITING_STATE, Message.WAITING_FOR_STOCK);
+    states.put(OrderState.ON_HOLD.name(), OrderState.ON_HOLD);
     STATES.forEach(state -> states.put(state.name(), state));
     return html.filter(
         "orders",

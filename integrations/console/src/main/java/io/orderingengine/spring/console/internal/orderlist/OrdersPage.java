@@ -98,10 +98,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
             "p",
             Map.of("class", "links"),
             filter.months(html),
-            html.export("orders.csv", Message.EXPORT),
-            engine.reports().hasTaxRates()
-                ? html.export(InvoiceTaxExport.FILE, Message.EXPORT_INVOICE_TAX)
-                : null));
+            html.export("orders.csv", Message.EXPORT)));
   }
 
   private Html bulkActions(

@@ -6,6 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
@@ -22,19 +23,45 @@ import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the orders to ship for printing, oldest first, with one packing slip per sheet. */
+/**
+ * Renders the orders to ship for printing, oldest first, with one packing slip per sheet.
+ *
+ * <p>tracking.js adds the printed orders and their versions to the page's address. Going back or
+ * reloading therefore cannot load a form for other orders than the printed ones.
+ */
 public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
     implements ConsolePage {
 
   private static final int MAX_SLIPS = 100;
   private static final Duration SEARCH_TIME_LIMIT = Duration.ofSeconds(5);
+
+  private static final String PRINTED = "printed";
+  private static final String NEXT = "next";
+
+  /**
+   * The orders of one page.
+   *
+   * @param printed all orders, in the versions in which they were first shown
+   * @param ready the orders that are still as printed, and can ship
+   * @param obstacles why the other orders cannot ship
+   * @param next the token of the next page, or an empty string
+   */
+  private record Batch(
+      List<DisplayedOrder> printed,
+      List<Order> ready,
+      Map<OrderId, Message> obstacles,
+      String next) {}
 
   @Override
   public Html content(PageContext context) {
@@ -44,7 +71,7 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
         () -> slips(context.withParameters(parameters)), PageReadLimiter.SCAN_TIMEOUT, context);
   }
 
-  private Html slips(PageContext context) {
+  private Batch current(PageContext context) {
     OrderSearchResult found =
         new OrderListFilter(engine, context, clock)
             .find(
@@ -52,11 +79,43 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
                 OrderStates::canShip,
                 MAX_SLIPS,
                 SEARCH_TIME_LIMIT);
+    PageRequest next = found.next();
+    return new Batch(
+        BulkShipment.displayed(found.orders()),
+        found.orders(),
+        Map.of(),
+        next == null ? "" : next.token());
+  }
+
+  private Batch earlier(PageContext context) {
+    List<DisplayedOrder> printed =
+        DisplayedOrder.decode(context, PRINTED).stream().limit(MAX_SLIPS).toList();
+    Map<OrderId, OrderDetails> details =
+        engine.orders().details(printed.stream().map(DisplayedOrder::id).toList());
+    Set<OrderId> waiting =
+        new BatchReads(engine)
+            .waitingForStock(details.values().stream().map(OrderDetails::order).toList());
+    List<Order> ready = new ArrayList<>();
+    Map<OrderId, Message> obstacles = new HashMap<>();
+    for (DisplayedOrder shown : printed) {
+      Order order = context.require(Optional.ofNullable(details.get(shown.id()))).order();
+      Message obstacle = BulkShipment.obstacle(order, shown.version(), waiting);
+      if (obstacle == null && OrderStates.canShip(order)) {
+        ready.add(order);
+      } else {
+        obstacles.put(order.id(), Objects.requireNonNullElse(obstacle, Message.NOTHING_TO_SHIP));
+      }
+    }
+    return new Batch(printed, ready, obstacles, context.parameter(NEXT));
+  }
+
+  private Html slips(PageContext context) {
+    Batch batch = context.parameter(PRINTED).isEmpty() ? current(context) : earlier(context);
     Map<OrderId, Map<String, String>> metadata =
-        engine.orders().metadata(found.orders().stream().map(Order::id).toList());
-    Map<ProductOptionId, ProductOption> options = options(found.orders());
+        engine.orders().metadata(batch.ready().stream().map(Order::id).toList());
+    Map<ProductOptionId, ProductOption> options = options(batch.ready());
     List<PackingSlip> slips =
-        found.orders().stream()
+        batch.ready().stream()
             .map(
                 order ->
                     new PackingSlip(
@@ -64,23 +123,30 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
             .toList();
     return tag(
         "div",
-        instructions(found, slips, new LocalizedHtml(context)),
+        instructions(batch, slips, new LocalizedHtml(context)),
         slips.stream().map(PackingSlip::render).toList());
   }
 
   /** Renders the part that is only on the screen. */
-  private static Html instructions(
-      OrderSearchResult found, List<PackingSlip> slips, LocalizedHtml html) {
+  private static Html instructions(Batch batch, List<PackingSlip> slips, LocalizedHtml html) {
     PageContext context = html.context();
     Map<String, String> filter = context.parameters(OrderListFilter.FIELDS);
-    PageRequest next = found.next();
     return tag(
         "section",
         Map.of("class", "unprinted"),
-        tag("h2", context.translate(Message.SLIP_COUNT, found.orders().size())),
+        tag("h2", context.translate(Message.SLIP_COUNT, slips.size())),
         html.hint(Message.SLIPS_HINT),
+        context.parameter(PRINTED).isEmpty()
+            ? null
+            : Html.note(
+                "review",
+                List.of(
+                    context.translate(Message.EARLIER_SLIPS),
+                    " ",
+                    html.link(
+                        Addresses.of(Addresses.PACKING_SLIPS, filter), Message.CURRENT_SLIPS))),
         missingAddresses(slips, context),
-        next == null
+        batch.next().isEmpty()
             ? null
             : Html.note(
                 "review",
@@ -88,9 +154,9 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
                     context.translate(Message.MORE_SLIPS),
                     " ",
                     nextSlips(
-                        Addresses.of(Addresses.PACKING_SLIPS, filter, "from", next.token()),
+                        Addresses.of(Addresses.PACKING_SLIPS, filter, "from", batch.next()),
                         context))),
-        shipment(found.orders(), html, html.link(Addresses.of("orders", filter), Message.BACK)));
+        shipment(batch, html, html.link(Addresses.of("orders", filter), Message.BACK)));
   }
 
   private static @Nullable Html missingAddresses(List<PackingSlip> slips, PageContext context) {
@@ -105,23 +171,39 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
         : Html.note("review", context.translate(Message.MISSING_ADDRESSES, orders, keys));
   }
 
-  /** Links to a new tab, because going back would load a form for other orders than the printed. */
+  /** Links to a new tab, so that this page stays open for shipping. */
   private static Html nextSlips(String url, PageContext context) {
     return tag("a", Map.of("href", url, "target", "_blank"), context.translate(Message.NEXT_SLIPS));
   }
 
-  private static Html shipment(List<Order> orders, LocalizedHtml html, Html back) {
-    if (orders.isEmpty() || !html.context().mayTake(BulkType.SHIP.code)) {
+  private static Html shipment(Batch batch, LocalizedHtml html, Html back) {
+    PageContext context = html.context();
+    if (batch.printed().isEmpty() || !context.mayTake(BulkType.SHIP.code)) {
       return back;
     }
-    List<DisplayedOrder> printed = BulkShipment.displayed(orders);
-    Html tracking =
-        new TrackingFields(html.context())
-            .table(orders.stream().map(Order::id).toList(), id -> null);
+    Html fields =
+        new TrackingFields(context)
+            .table(
+                batch.printed().stream().map(DisplayedOrder::id).toList(),
+                batch.obstacles(),
+                Map.of());
+    List<DisplayedOrder> skipped =
+        batch.printed().stream().filter(each -> batch.obstacles().containsKey(each.id())).toList();
     return tag(
         "div",
+        Map.of("data-address", address(batch, context)),
         html.hint(Message.SHIP_SLIPS_HINT),
-        new BulkForm(BulkType.SHIP, html, printed, back).first(Map.of(), List.of(tracking)));
+        batch.ready().isEmpty()
+            ? List.of(fields, back)
+            : new BulkForm(BulkType.SHIP, html, BulkShipment.displayed(batch.ready()), back)
+                .first(Map.of("skipped", DisplayedOrder.encode(skipped)), List.of(fields)));
+  }
+
+  private static String address(Batch batch, PageContext context) {
+    Map<String, String> parameters = context.parameters(OrderListFilter.FIELDS);
+    parameters.put(NEXT, batch.next());
+    return Addresses.of(
+        Addresses.PACKING_SLIPS, parameters, PRINTED, DisplayedOrder.encode(batch.printed()));
   }
 
   private Map<ProductOptionId, ProductOption> options(List<Order> orders) {

@@ -18,6 +18,7 @@ import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.Order
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
@@ -162,7 +163,7 @@ record UnitRefundReview(
     return new BulkReview.Parts(
         choice(),
         Message.REFUND_UNITS_HINT,
-        isMissing ? shortageAdvice() : overRefundWarning(),
+        isMissing ? tag("div", shortageAdvice(), withdrawals()) : overRefundWarning(),
         isMissing
             ? List.of(html.note())
             : List.of(
@@ -195,6 +196,28 @@ record UnitRefundReview(
     return UnitScope.suggested(engine, filter) == UnitScope.MISSING
         ? Html.note("review", html.context().translate(Message.MORE_THAN_MISSING))
         : null;
+  }
+
+  /** Links to the form that turns late units into missing ones, and then returns to this page. */
+  private List<Html> withdrawals() {
+    PageContext context = html.context();
+    String list = context.parameter("product").isEmpty() ? "option" : "product";
+    List<Html> notes = new ArrayList<>();
+    UnitScope.expected(engine, units.options())
+        .forEach(
+            (option, sold) ->
+                notes.add(
+                    Html.note(
+                        "review",
+                        Arrays.asList(
+                            context.translate(
+                                Message.STILL_EXPECTED, Names.of(engine, option), sold),
+                            " ",
+                            html.actionLink(
+                                "incoming",
+                                Message.CHANGE_INCOMING,
+                                Map.of("id", option.id(), "list", list))))));
+    return notes;
   }
 
   private Html shortageAdvice() {

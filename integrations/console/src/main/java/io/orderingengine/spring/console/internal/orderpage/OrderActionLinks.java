@@ -17,6 +17,8 @@ import io.orderingengine.spring.console.internal.order.OrderWithAccount;
 import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
 import io.orderingengine.spring.console.internal.orderaction.CorrectPaymentAction;
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
+import io.orderingengine.spring.console.internal.orderaction.HoldActions;
+import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.refund.RefundForm;
 import io.orderingengine.spring.console.internal.refund.StoreCreditAction;
@@ -74,6 +76,9 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
     if (order.state() == OrderState.AWAITING_SHIPMENT) {
       return List.of("ship");
     }
+    if (order.state() == OrderState.ON_HOLD) {
+      return List.of();
+    }
     if (books.account().outstanding().isPositive()) {
       return order.status() == OrderStatus.PLACED
           ? List.of("confirm")
@@ -93,7 +98,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
     boolean canReturn = !canCancel && preview.returnUnpaid().isOffered();
     Map<String, Message> all = new LinkedHashMap<>();
     add(all, OrderStates.canShip(order), "ship", Message.SHIP);
-    add(all, OrderStates.canRecordLeft(order), "already-left", Message.RECORD_LEFT);
+    add(all, OrderStates.isStoppedByReversal(order), "already-left", Message.RECORD_LEFT);
     add(
         all,
         order.toPay().isPositive()
@@ -108,6 +113,13 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
 
     add(all, canCancel, "cancel", Message.CANCEL_ORDER);
     add(all, OrderStates.offersRefund(order), "refund", Message.REFUND_ORDER);
+    add(all, OrderStates.canHold(order), HoldActions.HOLD, Message.HOLD);
+    // For a held order, this link comes late, so that it is not mistaken for Ship.
+    add(
+        all,
+        ShipmentActions.offersRecordLeft(order, form.context()),
+        "already-left",
+        Message.RECORD_LEFT);
     // Spent credit is offered too, so that its page can name the way out.
     add(
         all,
@@ -159,7 +171,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
   }
 
   private @Nullable Html advice(boolean canReturnAll) {
-    if (OrderStates.canRecordLeft(form.order())) {
+    if (OrderStates.isStoppedByReversal(form.order())) {
       return Html.note(
           "review",
           form.context()

@@ -11,6 +11,7 @@ import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.OrderSummary;
+import io.orderingengine.spring.console.internal.orderaction.HoldActions;
 import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -54,6 +55,7 @@ public record OrderView(
             subtitle(),
             summary.successor(),
             summary.openPaymentWarning(),
+            new HoldActions(form).notices(),
             new OrderActionLinks(form, summary.books(), summary.steps()).render()),
         new OrderItemsSection(form, summary.items(), tax).render(details.shipments()),
         new MetadataAction(form).section(details.metadata()),
@@ -77,6 +79,8 @@ public record OrderView(
         order.externalId(),
         summary.dueLabel(),
         MoneyFormat.nullIfZero(order.toPay()),
+        Message.TERM,
+        order.termDays() == null ? null : html.context().days(order.termDays()),
         Message.CUSTOMER_BALANCE,
         OrderStates.isDebt(order) ? balance() : null,
         Message.EXPIRES,

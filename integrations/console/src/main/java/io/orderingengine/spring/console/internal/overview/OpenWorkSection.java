@@ -38,6 +38,7 @@ record OpenWorkSection(
   Html html(List<Html> warnings, Html lastAudit, boolean isAudited) {
     OpenWork work = engine.reports().openWork();
     List<Html> tiles = toShip();
+    onHold().ifPresent(tiles::add);
     tiles.add(awaitingPayment());
     int transfers = (int) pending.stream().filter(PendingRefund::awaitsTransfer).count();
     if (transfers > 0) {
@@ -121,6 +122,16 @@ record OpenWorkSection(
         : Math.min(
             OpenWork.MAX_COUNT,
             refunds.stuck(PageRequest.oldestFirst(OpenWork.MAX_COUNT)).items().size());
+  }
+
+  private Optional<Html> onHold() {
+    OrderState state = OrderState.ON_HOLD;
+    Page<Order> page =
+        engine.orders().page(OrderQuery.all().inState(state), PageRequest.oldestFirst(MAX_ORDERS));
+    return Optional.of(page.items().size())
+        .filter(count -> count > 0)
+        .map(count -> tile(state, count, page.next().isPresent()))
+        .map(tile -> tile.link("orders?state=" + state, "is-notice"));
   }
 
   private Html awaitingPayment() {

@@ -305,6 +305,10 @@ public record PageContext(
     return message.in(language, values);
   }
 
+  public String days(long count) {
+    return count == 1 ? translate(Message.ONE_DAY) : translate(Message.DAYS, count);
+  }
+
   /** Formats a duration, for example as "40 s", "90 min" or "3 h". */
   public String describe(Duration time) {
     if (time.toMinutes() == 0) {

@@ -28,6 +28,7 @@ public enum StatusBadge {
       Map.ofEntries(
           Map.entry(OrderState.AWAITING_PAYMENT, NOTICE),
           Map.entry(OrderState.AWAITING_SHIPMENT, OPEN),
+          Map.entry(OrderState.ON_HOLD, NOTICE),
           Map.entry(OrderState.SHIPPED_UNPAID, NOTICE),
           Map.entry(OrderState.SHIPPED, GOOD),
           Map.entry(OrderState.TOPPED_UP, GOOD),

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows and exports the totals of a period. The tax and the balances are read last, in the time
- * that the totals leave.
+ * Shows and exports the totals of a period. The tax, the balances and the products are read last,
+ * in the time that the totals leave.
  *
  * @param turn lets one {@link OptionalSection} run at a time, so that abandoned reads cannot take
  *     the connections that the totals need
@@ -90,7 +90,9 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     }
     Html tax = new TaxReport(engine, period, context).sectionWithin(timeLeft(start), turn);
     Html balances = new BalanceReport(engine, period, context).sectionWithin(timeLeft(start), turn);
-    return tag("div", totals.summary(), tax, balances, totals.days());
+    Html products =
+        new ProductSalesReport(engine, period, context).sectionWithin(timeLeft(start), turn);
+    return tag("div", totals.summary(), products, tax, balances, totals.days());
   }
 
   private Duration timeLeft(long startMillis) {
@@ -179,7 +181,9 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
         "p",
         Map.of("class", "links count"),
         html.export(JournalExport.FILE, Message.EXPORT_JOURNAL),
-        html.export(PaymentExport.FILE, Message.EXPORT_PAYMENTS));
+        html.export(PaymentExport.FILE, Message.EXPORT_PAYMENTS),
+        html.export(InvoiceExport.FILE, Message.EXPORT_INVOICES),
+        html.link(Addresses.OPEN_INVOICES, Message.OPEN_INVOICES));
   }
 
   /**
@@ -251,6 +255,14 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
 
   public CsvFile paymentFile(PageContext context) {
     return new PaymentExport(engine, period(context), context).file();
+  }
+
+  public CsvFile invoiceFile(PageContext context) {
+    return new InvoiceExport(engine, period(context), context).file();
+  }
+
+  public CsvFile productFile(PageContext context) {
+    return new ProductSalesExport(engine, period(context), context).file();
   }
 
   public CsvFile taxFile(PageContext context) {

@@ -16,6 +16,7 @@ import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.orderaction.AmountDueActions;
 import io.orderingengine.spring.console.internal.orderaction.CorrectPaymentAction;
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
+import io.orderingengine.spring.console.internal.orderaction.HoldActions;
 import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
 import io.orderingengine.spring.console.internal.orderaction.OrderActions;
 import io.orderingengine.spring.console.internal.orderaction.RecordPaymentAction;
@@ -103,6 +104,9 @@ final class ActionDispatcher implements FormPage {
     var shipments = new ShipmentActions(engine);
     add("ship", Message.SHIP, shipments::ship);
     add("already-left", Message.RECORD_LEFT, shipments::recordLeft);
+    var holds = form.andThen(HoldActions::new);
+    add(HoldActions.HOLD, Message.HOLD, holds.andThen(HoldActions::hold));
+    add(HoldActions.RELEASE, Message.RELEASE, holds.andThen(HoldActions::release));
     add("void-shipment", Message.VOID_SHIPMENT, shipments::voidShipment);
     add("tracking", Message.CHANGE_TRACKING, shipments::changeTracking);
     add("confirm", Message.RECORD_PAYMENT, form.andThen(RecordPaymentAction::prepare));

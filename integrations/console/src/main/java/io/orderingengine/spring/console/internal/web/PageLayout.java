@@ -9,9 +9,9 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Languages;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.security.Principal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -40,8 +40,17 @@ record PageLayout(
           "/repayments",
           Message.REFUNDS);
 
-  /** The pages that can show the details of an order. */
-  private static final Set<String> WITH_ORDERS = Set.of("/find", "/act");
+  /** The style sheets that only some pages need, which keeps the overview small. */
+  private static final Map<String, List<String>> STYLE_SHEETS =
+      Map.of(
+          "/find",
+          List.of("order.css"),
+          "/act",
+          List.of("order.css", "shipping.css"),
+          "/" + Addresses.PACKING_SLIPS,
+          List.of("shipping.css"),
+          "/reports",
+          List.of("reports.css"));
 
   static PageLayout of(ServerRequest request, PageContext context) {
     String path = request.uri().getRawPath();
@@ -69,9 +78,9 @@ record PageLayout(
             title(content),
             tag("link", Map.of("rel", "icon", "href", "data:,")),
             tag("link", Map.of("rel", "stylesheet", "href", "console.css")),
-            WITH_ORDERS.contains(path.substring(base.length()))
-                ? tag("link", Map.of("rel", "stylesheet", "href", "order.css"))
-                : null,
+            STYLE_SHEETS.getOrDefault(path.substring(base.length()), List.of()).stream()
+                .map(file -> tag("link", Map.of("rel", "stylesheet", "href", file)))
+                .toList(),
             tag("script", Map.of("type", "module", "src", "console.js"))),
         tag(
             "body",

@@ -67,6 +67,10 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   /** Matches an order number with a hash sign, such as #123. */
   private static final String ORDER_NUMBER = "#\\s*(\\d+)";
 
+  /** Matches an email address as mail programs copy it: after a name, or as a link. */
+  private static final String PASTED_ADDRESS =
+      "(?:[^<>]*<\\s*|(?i:mailto:))([^<>\\s]+@[^<>\\s]+)\\s*(?:>[,;]?)?";
+
   /** Renders each kind of entity that a search can find. */
   private record Views(OrderingEngine engine, LocalizedHtml html, Clock clock) {
     Html of(Order order) {
@@ -97,14 +101,12 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   @Override
   public Html content(PageContext context) {
     String input = context.parameter("q");
-    String query = input.matches(ORDER_NUMBER) ? input.replaceFirst(ORDER_NUMBER, "$1") : input;
-    if (query.isEmpty()
-        || input.length() > MAX_QUERY_LENGTH
-        || query.chars().anyMatch(Character::isISOControl)) {
+    String query = input.length() > MAX_QUERY_LENGTH ? "" : unwrapped(input);
+    if (query.isEmpty() || query.chars().anyMatch(Character::isISOControl)) {
       return tag("p", context.translate(Message.SEARCHABLE));
     }
     var views = new Views(engine, new LocalizedHtml(context), clock);
-    String only = input.equals(query) ? context.parameter("of") : EntityType.ORDER.code;
+    String only = input.matches(ORDER_NUMBER) ? EntityType.ORDER.code : context.parameter("of");
     Optional<Html> found =
         only.equals(NAME)
             ? Optional.empty()
@@ -114,6 +116,14 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
                 PageReadLimiter.DEFAULT_TIMEOUT,
                 context);
     return found.orElseGet(() -> byName(query, only.equals(NAME), context, views));
+  }
+
+  private static String unwrapped(String input) {
+    return Stream.of(ORDER_NUMBER, PASTED_ADDRESS)
+        .filter(input::matches)
+        .findFirst()
+        .map(pattern -> input.replaceFirst(pattern, "$1"))
+        .orElse(input);
   }
 
   /** Returns nothing if the search should go on to the names. */
