@@ -19,6 +19,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,7 @@ final class BackOfficeInBrowserTest {
     try (var visit = new ConsoleVisit("/ordering-engine", settings, Time.class)) {
       Orders orders = visit.engine().orders();
       Checkout cart = tradeForAMonth(visit.engine());
+      visit.browser.executeCdpCommand("Emulation.setScrollbarsHidden", Map.of("hidden", true));
       visit.open("/ordering-engine/reports");
       visit.awaitText("Sales by product");
       visit.assertFitsBothWidths("office-reports");
