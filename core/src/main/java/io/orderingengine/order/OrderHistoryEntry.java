@@ -35,6 +35,7 @@ public record OrderHistoryEntry(
     @Nullable String reference,
     @Nullable String reason) {
   private static final String DEADLINE = "deadline ";
+  private static final String TERM = "term ";
 
   /** The kind of an {@link OrderHistoryType#OTHER_CHANGE}. A minor version may add constants. */
   public enum OtherChange {
@@ -43,7 +44,9 @@ public record OrderHistoryEntry(
     /** A shipment's reference was changed. */
     SHIPMENT_REFERENCE,
     /** A pending refund was retried. */
-    REFUND_RETRY
+    REFUND_RETRY,
+    /** The payment term was set to {@link OrderHistoryEntry#newTermDays}. */
+    TERM
   }
 
   /**
@@ -56,16 +59,31 @@ public record OrderHistoryEntry(
     return switch (reference) {
       case "shipment reference" -> Optional.of(OtherChange.SHIPMENT_REFERENCE);
       case "refund retry" -> Optional.of(OtherChange.REFUND_RETRY);
-      default -> newDeadline().map(deadline -> OtherChange.DEADLINE);
+      default ->
+          newDeadline()
+              .map(deadline -> OtherChange.DEADLINE)
+              .or(() -> newTermDays().map(days -> OtherChange.TERM));
     };
   }
 
   /** Returns the deadline that {@link Orders#changeDeadline} set in this step; otherwise empty. */
   public Optional<Instant> newDeadline() {
+    return note(DEADLINE).map(Instant::parse);
+  }
+
+  /**
+   * Returns the term that {@link Orders#acceptOnTerms} gave an already accepted order in this step;
+   * otherwise empty.
+   */
+  public Optional<Integer> newTermDays() {
+    return note(TERM).map(Integer::valueOf);
+  }
+
+  private Optional<String> note(String prefix) {
     return type == OrderHistoryType.OTHER_CHANGE
             && reference != null
-            && reference.startsWith(DEADLINE)
-        ? Optional.of(Instant.parse(reference.substring(DEADLINE.length())))
+            && reference.startsWith(prefix)
+        ? Optional.of(reference.substring(prefix.length()))
         : Optional.empty();
   }
 

@@ -2,12 +2,10 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.order.Checkout;
-import java.time.Duration;
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
-import java.util.stream.IntStream;
-import io.orderingengine.value.KeyReused;
-import java.util.List;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NothingToHold;
 import io.orderingengine.order.Order;
@@ -16,13 +14,15 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderOnHold;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.OrderingEngine;
-import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.ReturnedItem;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import io.orderingengine.order.TooManyHolds;
 import io.orderingengine.order.WaitsForStock;
+import io.orderingengine.value.KeyReused;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Tests holds, and parcels that ship only if they are ready. */
 @Tag("storage")
@@ -100,7 +100,9 @@ public abstract class HoldsContract extends AbstractInvoiceContract {
     assertThat(current().version()).isOne();
     assertThat(current().state()).isEqualTo(OrderState.ON_HOLD);
     assertThat(events()).containsExactly(EventType.ORDER_PAID);
-    assertThat(history()).startsWith(OrderHistoryType.PLACED).contains(OrderHistoryType.HOLD_PLACED);
+    assertThat(history())
+        .startsWith(OrderHistoryType.PLACED)
+        .contains(OrderHistoryType.HOLD_PLACED);
     assertCannotShip("address", "review");
     assertThat(engine.orders().checkout(cart, "key").wasReplayed()).isTrue();
     assertRejected(() -> engine.orders().checkout(cart(ada, mug, 2), "key"), new KeyReused("key"));
@@ -192,12 +194,14 @@ public abstract class HoldsContract extends AbstractInvoiceContract {
     engine.catalog().setStockOnHand(lp, 2).orElseThrow();
     NewShipment rest = NewShipment.ofRest().ifReady().reference("1Z");
 
-    assertRejected(() -> engine.orders().ship(order, rest, "all"), new WaitsForStock(order, lp, 3, 1));
+    assertRejected(
+        () -> engine.orders().ship(order, rest, "all"), new WaitsForStock(order, lp, 3, 1));
     assertThat(engine.orders().waitingUnits(held)).as("the held order keeps its place").isEmpty();
     NewShipment one = NewShipment.of(lp, 1).ifReady();
     engine.orders().ship(order, one, "one").orElseThrow();
     assertThat(engine.orders().ship(order, one, "one").wasReplayed()).isTrue();
-    assertRejected(() -> engine.orders().ship(order, one, "two"), new WaitsForStock(order, lp, 1, 0));
+    assertRejected(
+        () -> engine.orders().ship(order, one, "two"), new WaitsForStock(order, lp, 1, 0));
     assertThat(engine.catalog().stockLevel(lp).orElseThrow().onHand()).isOne();
 
     engine.orders().ship(order, rest.alreadyLeft(), "left").orElseThrow();

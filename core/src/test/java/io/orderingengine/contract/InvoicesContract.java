@@ -2,24 +2,24 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import io.orderingengine.report.Invoice;
-import java.util.List;
-import java.time.LocalDate;
-import io.orderingengine.value.Money;
-import io.orderingengine.report.OpenInvoice;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
-import io.orderingengine.value.Page;
-import io.orderingengine.value.PageRequest;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
-import org.junit.jupiter.api.Tag;
 import io.orderingengine.order.TaxRates;
-import org.junit.jupiter.api.Test;
+import io.orderingengine.report.Invoice;
+import io.orderingengine.report.OpenInvoice;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Tests the invoices of a period, the open invoices, and payment terms. */
 @Tag("storage")
@@ -34,7 +34,9 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
                 "%s %s %s"
                     .formatted(
                         Duration.between(START, each.issuedAt()).toDays(),
-                        each.key().replace(order + "-", "").replace("-" + each.creditNoteId(), "-note"),
+                        each.key()
+                            .replace(order + "-", "")
+                            .replace("-" + each.creditNoteId(), "-note"),
                         each.gross()))
         .toList();
   }
@@ -61,7 +63,12 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
 
   @Test
   void paidOrderHasAnInvoiceItsCreditNotesAndACancellationOfTheRest() {
-    order = engine.orders().place(cart(ada, mug, 2).tax(TaxRates.percentIncluded(25))).orElseThrow().id();
+    order =
+        engine
+            .orders()
+            .place(cart(ada, mug, 2).tax(TaxRates.percentIncluded(25)))
+            .orElseThrow()
+            .id();
     nextDay();
     received("c", 1_000);
     nextDay();
@@ -120,7 +127,10 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
     payAndCorrect(
         () -> {
           shipOne("early");
-          engine.orders().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();
+          engine
+              .orders()
+              .voidShipment(order, engine.orders().shipments(order).get(0).id())
+              .orElseThrow();
         });
     nextDay();
     assertThat(expire(engine)).isOne();
@@ -149,10 +159,14 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
     reopen();
 
     assertThat(expire(engine)).isZero();
+    assertThat(engine.orders().history(order))
+        .flatExtracting(entry -> entry.newTermDays().stream().toList())
+        .containsExactly(30);
     assertThat(engine.orders().acceptOnTerms(order, 30).orElseThrow()).isEqualTo(changed);
     assertThat(engine.orders().acceptUnpaid(order).orElseThrow()).isEqualTo(changed);
     assertThat(unpaid())
-        .containsExactly(new OpenInvoice(changed, order + "-1", FIRST.plusDays(1), FIRST.plusDays(31), 40));
+        .containsExactly(
+            new OpenInvoice(changed, order + "-1", FIRST.plusDays(1), FIRST.plusDays(31), 40));
 
     Order paid = received("c", 1_000);
     assertThat(unpaid()).isEmpty();
@@ -172,7 +186,8 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
     }
     engine.payments().writeOff(shipped.remove(0)).orElseThrow();
 
-    Page<OpenInvoice> first = engine.reports().openInvoices(ZoneOffset.UTC, PageRequest.oldestFirst(2));
+    Page<OpenInvoice> first =
+        engine.reports().openInvoices(ZoneOffset.UTC, PageRequest.oldestFirst(2));
     assertThat(first.items()).extracting(each -> each.order().id()).isEqualTo(shipped);
     assertThat(first.items()).extracting(OpenInvoice::dueOn).containsOnlyNulls();
   }

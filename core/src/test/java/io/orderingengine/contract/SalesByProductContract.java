@@ -2,25 +2,25 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.orderingengine.order.Checkout;
-import java.time.Duration;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import io.orderingengine.value.Money;
 import io.orderingengine.catalog.NewProduct;
-import io.orderingengine.order.NewRefund;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.report.ProductSales;
-import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.report.SalesFigures;
 import io.orderingengine.contract.support.SalesInvariants;
-import org.junit.jupiter.api.Tag;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
-import org.junit.jupiter.api.Test;
+import io.orderingengine.report.ProductSales;
+import io.orderingengine.report.SalesFigures;
+import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Tests the sales by product. The order's mugs cost 500 each, and a plate costs 1,070. */
 @Tag("storage")
@@ -48,7 +48,9 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
   }
 
   private ProductSales day(int day) {
-    return engine.reports().salesByProduct(FIRST.plusDays(day), FIRST.plusDays(day), ZoneOffset.UTC);
+    return engine
+        .reports()
+        .salesByProduct(FIRST.plusDays(day), FIRST.plusDays(day), ZoneOffset.UTC);
   }
 
   private void nextDay() {
@@ -56,7 +58,8 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
   }
 
   private static SalesFigures row(long sold, long returned, long sales, long refunds, long tax) {
-    return new SalesFigures(sold, returned, Money.of(sales), Money.of(refunds), Money.ZERO, Money.of(tax));
+    return new SalesFigures(
+        sold, returned, Money.of(sales), Money.of(refunds), Money.ZERO, Money.of(tax));
   }
 
   private void assertAddsUp() {
@@ -68,12 +71,18 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
     Product shirt =
         engine
             .catalog()
-            .add(NewProduct.of("Acme", "Shirt").option("S", Money.of(0), 9).option("M", Money.of(600), 9))
+            .add(
+                NewProduct.of("Acme", "Shirt")
+                    .option("S", Money.of(0), 9)
+                    .option("M", Money.of(600), 9))
             .orElseThrow();
     ProductOptionId small = shirt.options().get(0).id();
     ProductOptionId medium = shirt.options().get(1).id();
     payByCard(taxed());
-    engine.orders().checkout(cart(ada, small, 2).item(medium, 1).addDiscount(Money.of(50))).orElseThrow();
+    engine
+        .orders()
+        .checkout(cart(ada, small, 2).item(medium, 1).addDiscount(Money.of(50)))
+        .orElseThrow();
 
     ProductSales sales = day(0);
     assertThat(sales.options())
@@ -94,7 +103,10 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
     ProductSales closed = day(0);
     nextDay();
     NewRefund refund = NewRefund.empty().item(ReturnedItem.toStock(mug, 1)).remainingFee();
-    engine.orders().grantRefund(order, refund.addReduction(plate, Money.of(107)), "r").orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, refund.addReduction(plate, Money.of(107)), "r")
+        .orElseThrow();
     nextDay();
     refund(100);
     nextDay();

@@ -257,8 +257,8 @@ public record SeedData(int users, int skus, int issued, int orders) {
                 false,
                 /* ownDiscount= */ null,
                 /* openPayments= */ null,
-/* holds= */ null,
-/* termDays= */ null))
+                /* holds= */ null,
+                /* termDays= */ null))
         .insert(
             Table.ORDER_ITEMS,
             new OrderItemRow(
@@ -278,7 +278,7 @@ public record SeedData(int users, int skus, int issued, int orders) {
                 /* ownDiscount= */ null,
                 /* shipped= */ null,
                 /* returned= */ null,
-/* checkoutTax= */ null))
+                /* checkoutTax= */ null))
         .insert(
             Table.PAYMENTS, new PaymentRow(id, id, PaymentStatus.PAID, 0, TIME, null, TIME, TIME))
         .insert(

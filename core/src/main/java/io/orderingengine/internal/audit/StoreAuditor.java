@@ -177,7 +177,8 @@ public final class StoreAuditor {
   private void orders(List<OrderRow> chunk, ShortageAuditRules shortages) {
     chunk.forEach(order -> rules.completeOrders.expected(order.id(), 1));
     List<OrderRows> whole = queries.orderChunk(chunk.get(0).id() - 1, chunk.size());
-    OrderParts parts = LedgerAuditRules.PARTS.and(OrderPart.EXCHANGES, OrderPart.CHANGES).and(taxes.parts());
+    OrderParts parts =
+        LedgerAuditRules.PARTS.and(OrderPart.EXCHANGES, OrderPart.CHANGES).and(taxes.parts());
     OrderSelection selection =
         OrderSelection.of(OrderParts.NONE, order -> parts.and(RefundItemAuditRules.parts(order)))
             .unverified();

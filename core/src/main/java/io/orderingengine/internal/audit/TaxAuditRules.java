@@ -1,10 +1,5 @@
 package io.orderingengine.internal.audit;
 
-import io.orderingengine.spi.OrderItemRow;
-import io.orderingengine.spi.OrderChangeRow;
-import io.orderingengine.spi.Table;
-import java.util.HashMap;
-import java.util.Map;
 import io.orderingengine.internal.order.mapper.ExchangeEncoding;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderParts;
@@ -14,10 +9,15 @@ import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxedAmount;
+import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderFactRow;
+import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderTaxRow;
+import io.orderingengine.spi.Table;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 
 /**

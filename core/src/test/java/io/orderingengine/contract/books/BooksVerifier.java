@@ -1,6 +1,5 @@
 package io.orderingengine.contract.books;
 
-import io.orderingengine.contract.support.SalesInvariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -8,6 +7,7 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.contract.books.ExpectedBooks.Change;
 import io.orderingengine.contract.support.JournalInvariants;
+import io.orderingengine.contract.support.SalesInvariants;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;

@@ -302,7 +302,12 @@ sealed interface Call {
 
   /** Places an order with metadata. The order claims a coupon unless {@code claim} is null. */
   record Cart(
-      Order order, Long claim, Map<String, String> metadata, Replacing replacing, Rates rates, List<String> holds)
+      Order order,
+      Long claim,
+      Map<String, String> metadata,
+      Replacing replacing,
+      Rates rates,
+      List<String> holds)
       implements OnCheckout {
     Cart(Order order, Long claim, Map<String, String> metadata) {
       this(order, claim, metadata, null, null, List.of());
@@ -384,7 +389,8 @@ sealed interface Call {
   record AcceptOnTerms(long order, int days) implements OnDispatch {}
 
   /** Ships the rest of an order as a parcel. The key must be new. */
-  record ShipParcel(long order, boolean ifReady, boolean hasLeft, String key) implements OnDispatch {}
+  record ShipParcel(long order, boolean ifReady, boolean hasLeft, String key)
+      implements OnDispatch {}
 
   /** Queries an order's state, holds and term, and whether the list of held orders has it. */
   record FindHolds(long order) implements OnDispatch {}

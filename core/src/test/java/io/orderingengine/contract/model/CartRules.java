@@ -1,6 +1,5 @@
 package io.orderingengine.contract.model;
 
-import java.util.Set;
 import io.orderingengine.contract.model.Call.Line;
 import io.orderingengine.contract.model.ModelState.Issued;
 import io.orderingengine.contract.model.ModelState.Item;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

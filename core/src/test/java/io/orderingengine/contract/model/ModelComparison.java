@@ -1,6 +1,5 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.support.SalesInvariants;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.audit.Drift;
@@ -9,6 +8,7 @@ import io.orderingengine.contract.StoreFixture;
 import io.orderingengine.contract.support.ClosedMarkInvariant;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.contract.support.JournalInvariants;
+import io.orderingengine.contract.support.SalesInvariants;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Rows;

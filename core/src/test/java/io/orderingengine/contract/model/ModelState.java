@@ -1,7 +1,5 @@
 package io.orderingengine.contract.model;
 
-import java.util.TreeSet;
-import java.util.Set;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**

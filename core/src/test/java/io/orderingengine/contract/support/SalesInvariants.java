@@ -27,7 +27,8 @@ public final class SalesInvariants {
   private SalesInvariants() {}
 
   /** Checks a period that covers the shop's whole life. */
-  public static void assertHold(OrderingEngine engine, LocalDate first, LocalDate last, ZoneId zone) {
+  public static void assertHold(
+      OrderingEngine engine, LocalDate first, LocalDate last, ZoneId zone) {
     Reports reports = engine.reports();
     reports.taxes(first, last, zone).days().entrySet().stream()
         .filter(day -> !day.getValue().isEmpty())

@@ -16,9 +16,9 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.SqlDump;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.SqlDump;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -59,13 +59,15 @@ class BackOfficeAfterUpgradeTest {
     try (OrderingEngine engine = Shop.open(database)) {
       CouponId half = engine.coupons().create(NewCoupon.percent(50, 1)).orElseThrow().id();
       engine.orders().place(Shop.cart(engine).claimCoupon(half).externalId("coupon")).orElseThrow();
-      OrderId invoice = engine.orders().place(Shop.cart(engine).externalId("invoice")).orElseThrow().id();
+      OrderId invoice =
+          engine.orders().place(Shop.cart(engine).externalId("invoice")).orElseThrow().id();
       engine.orders().acceptOnTerms(invoice, 30).orElseThrow();
       Release.PREVIOUS.run(Sell.class, database);
       Release.PREVIOUS.run(FinishOrders.class, database);
 
       ProductSales sales = engine.reports().salesByProduct(DAY, DAY, UTC);
-      assertThat(sales.options().values()).containsExactly(sold(3, 3_210, 210), sold(6, 3_000, 600));
+      assertThat(sales.options().values())
+          .containsExactly(sold(3, 3_210, 210), sold(6, 3_000, 600));
       assertThat(sales.fees()).isEqualTo(sold(0, 360, 60));
       assertThat(open(engine)).extracting(OpenInvoice::dueOn).containsExactly(DAY.plusDays(30));
       SalesInvariants.assertHold(engine, DAY, DAY, UTC);
@@ -74,7 +76,8 @@ class BackOfficeAfterUpgradeTest {
   }
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void storedHoldsTermsAndInvoiceKeysStayAsTheyAre(DatabaseKind kind) throws IOException, SQLException {
+  void storedHoldsTermsAndInvoiceKeysStayAsTheyAre(DatabaseKind kind)
+      throws IOException, SQLException {
     Path dump = ReleasedDataTest.dump(DUMPS, kind);
     if ("v16".equals(System.getProperty("data.store"))) {
       store(dump, kind.newDatabase());
@@ -106,13 +109,16 @@ class BackOfficeAfterUpgradeTest {
     try (OrderingEngine engine = Shop.open(database)) {
       Orders orders = engine.orders();
       Checkout cart = Shop.cart(engine);
-      OrderId held = orders.checkout(cart.externalId("held").hold("review").hold("stock")).orElseThrow().id();
+      OrderId held =
+          orders.checkout(cart.externalId("held").hold("review").hold("stock")).orElseThrow().id();
       orders.withReason("No house number").hold(held, "address").orElseThrow();
       orders.releaseHold(held, "stock").orElseThrow();
       OrderId invoice = orders.place(cart.externalId("invoice")).orElseThrow().id();
       orders.acceptOnTerms(invoice, 14).orElseThrow();
       orders.acceptOnTerms(invoice, 30).orElseThrow();
-      orders.ship(invoice, NewShipment.of(cart.items().get(0).optionId(), 1), "parcel").orElseThrow();
+      orders
+          .ship(invoice, NewShipment.of(cart.items().get(0).optionId(), 1), "parcel")
+          .orElseThrow();
       orders.waive(invoice, Money.of(90), "waiver").orElseThrow();
     }
     Files.createDirectories(dump.getParent());

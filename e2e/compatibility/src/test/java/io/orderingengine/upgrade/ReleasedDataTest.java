@@ -1,6 +1,5 @@
 package io.orderingengine.upgrade;
 
-import io.orderingengine.contract.support.SalesInvariants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -9,6 +8,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.books.ChargesInvariants;
 import io.orderingengine.contract.books.OrderHistoryInvariants;
+import io.orderingengine.contract.support.SalesInvariants;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;

@@ -252,7 +252,10 @@ class AuditCorruptionTest {
             order ->
                 isReported(
                     new ColumnCorruption<>(
-                        Table.ORDERS, holds.orElseThrow(), order, order.holds() == null ? "x" : null)));
+                        Table.ORDERS,
+                        holds.orElseThrow(),
+                        order,
+                        order.holds() == null ? "x" : null)));
   }
 
   @Test

@@ -90,7 +90,9 @@ class DanglingReferencesTest {
             null,
             false,
             null,
-            null, null, null);
+            null,
+            null,
+            null);
     store.commit(
         Changes.builder()
             .insert(Table.ORDERS, order)
@@ -113,7 +115,8 @@ class DanglingReferencesTest {
                     null,
                     null,
                     null,
-                    null, null))
+                    null,
+                    null))
             .build());
     return id;
   }

@@ -141,7 +141,9 @@ final class Clerk {
     NewShipment parcel = NewShipment.of(shop.mug, units);
     Outcome<?> plain =
         units == shop.toShip() ? orders.ship(shop.id) : orders.ship(shop.id, parcel, shop.newId());
-    shop.require(plain.isAccepted() != (isReversed || shop.isHeld), "exactly a chargeback or a hold stops a plain shipment");
+    shop.require(
+        plain.isAccepted() != (isReversed || shop.isHeld),
+        "exactly a chargeback or a hold stops a plain shipment");
     if (!plain.isAccepted()) {
       shop.mustAccept(
           orders.ship(shop.id, parcel.alreadyLeft(), shop.newId()),

@@ -1,7 +1,5 @@
 package io.orderingengine.explorer;
 
-import java.util.Set;
-import java.time.ZoneOffset;
 import static io.orderingengine.explorer.ShopAction.DISPUTE_ALL;
 import static io.orderingengine.explorer.ShopAction.PAY_BY_CARD;
 import static io.orderingengine.explorer.ShopAction.REFUND_SOME;
@@ -17,9 +15,11 @@ import io.orderingengine.payment.Transfer;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.value.Money;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

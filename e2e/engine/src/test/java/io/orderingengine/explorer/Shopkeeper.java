@@ -1,9 +1,9 @@
 package io.orderingengine.explorer;
 
-import io.orderingengine.order.NewShipment;
 import static io.orderingengine.explorer.SmallShop.PAGE;
 
 import io.orderingengine.coupon.IssuedCouponId;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
@@ -243,7 +243,10 @@ record Shopkeeper(SmallShop shop) {
         "each sale counts once");
     shop.require(shop.paidEvents.size() <= others + 1, "an order has at most one ORDER_PAID");
     shop.require(
-        reports().salesByProduct(SmallShop.FIRST_DAY, today(), ZoneOffset.UTC).total().gross()
+        reports()
+            .salesByProduct(SmallShop.FIRST_DAY, today(), ZoneOffset.UTC)
+            .total()
+            .gross()
             .equals(period.net().total()),
         "the products add up to the totals");
     shop.require(period.fees().amount() <= account.sales().amount(), "fees never exceed sales");

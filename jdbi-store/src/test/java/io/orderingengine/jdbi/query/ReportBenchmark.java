@@ -226,7 +226,8 @@ class ReportBenchmark {
     }
     assertThat(reports.salesByProduct(july, end, ZONE).total().tax().amount())
         .isEqualTo(sum(reports.taxes(july, end, ZONE), TaxTotals::tax));
-    new QueryTimer(0, 1).time("invoices of a month", () -> reports.invoices(july, end, ZONE).count());
+    new QueryTimer(0, 1)
+        .time("invoices of a month", () -> reports.invoices(july, end, ZONE).count());
   }
 
   private static void measureLists(OrderingEngine engine) {

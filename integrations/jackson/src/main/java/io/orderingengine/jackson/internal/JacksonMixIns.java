@@ -1,7 +1,5 @@
 package io.orderingengine.jackson.internal;
 
-import io.orderingengine.report.ProductSales;
-import io.orderingengine.report.SalesFigures;
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.DELEGATING;
 import static com.fasterxml.jackson.annotation.JsonCreator.Mode.PROPERTIES;
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
@@ -45,6 +43,8 @@ import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.PeriodBalances;
+import io.orderingengine.report.ProductSales;
+import io.orderingengine.report.SalesFigures;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.user.UserId;
