@@ -5,6 +5,7 @@ import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.job.UserErasure;
 import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
 import io.orderingengine.support.Require;
@@ -15,9 +16,12 @@ import io.orderingengine.user.Users;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineUsers implements Users {
@@ -63,6 +67,15 @@ public final class EngineUsers implements Users {
     return gateway
         .reader()
         .find(queries -> queries.find(Table.USERS, id.value()), RowConverter::user);
+  }
+
+  @Override
+  public Map<UserId, User> findAll(Collection<UserId> ids) {
+    Require.within(0, PageRequest.MAX_SIZE, "ids", Require.present("ids", ids).size());
+    RowIds wanted = RowIds.of(ids, id -> Require.present("ids", id).value());
+    return gateway.reader().read(queries -> queries.find(Table.USERS, wanted)).stream()
+        .map(RowConverter::user)
+        .collect(Collectors.toUnmodifiableMap(User::id, user -> user));
   }
 
   @Override

@@ -4,7 +4,9 @@ import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.SearchText;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +70,13 @@ public interface Users {
 
   /** Returns the user with the given id, or empty if there is none. */
   Optional<User> find(UserId id);
+
+  /**
+   * Returns the users with these ids, with one query. An id without a user has no entry.
+   *
+   * @param ids at most 1,000
+   */
+  Map<UserId, User> findAll(Collection<UserId> ids);
 
   /** Returns the user with the given external id, or empty if there is none. */
   Optional<User> findByExternalId(String externalId);

@@ -17,6 +17,7 @@ import io.orderingengine.value.PageRequest;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
@@ -38,6 +39,18 @@ public abstract class UsersContract extends StoreContract {
     assertThat(registered)
         .isEqualTo(
             new User(registered.id(), "Ada 러브레이스 🦉", "ada@example.com", "u-17", START, START));
+  }
+
+  @Test
+  void severalUsersAreFoundAtOnce() {
+    UserId ada = user(0);
+    UserId bob = user(0);
+
+    assertThat(engine.users().findAll(List.of(bob, UserId.of(987_654), ada, bob)))
+        .containsOnlyKeys(ada, bob)
+        .containsEntry(bob, engine.users().find(bob).orElseThrow());
+    assertThat(engine.users().findAll(List.of())).isEmpty();
+    assertBadArgument(() -> engine.users().findAll(Collections.nCopies(1_001, ada)), "ids", "1000");
   }
 
   @Test

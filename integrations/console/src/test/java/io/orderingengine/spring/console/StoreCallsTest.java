@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that pages do not read their products or exchanges one by one. */
+/** Tests that pages do not read their products, exchanges or rows one by one. */
 final class StoreCallsTest {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final ConsoleFixture shop =
@@ -67,6 +67,21 @@ final class StoreCallsTest {
     buy(100);
     assertThat(shop.loadedPage("")).contains("Best sellers");
     assertThat(calls).contains("searchProducts").doesNotContain("product");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"orders.csv", "payments.csv"})
+  void exportReadsItsRowsTogether(String export) {
+    ProductOptionId mug = shop.mug(1);
+    Set<Integer> counts = new HashSet<>();
+    for (int i = 0; i < 3; i++) {
+      shop.payByCard(Checkout.by(shop.customer("Ada " + i, 0)).item(mug, 1), "pi_" + i);
+      calls.clear();
+      assertThat(shop.loadedPage(export)).contains("pi_0", "pi_" + i);
+      counts.add(calls.size());
+    }
+
+    assertThat(counts).hasSize(1);
   }
 
   @Test

@@ -27,7 +27,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,13 +90,13 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
     Map<OrderId, Map<String, String>> metadata = engine.orders().metadata(ids);
     Function<Order, DisplayedItems> items = DisplayedItems.of(engine, batch);
     Set<OrderId> waiting = new BatchReads(engine).waitingForStock(batch);
-    Map<UserId, Optional<User>> customers = new HashMap<>();
+    Map<UserId, User> customers =
+        engine.users().findAll(batch.stream().map(Order::userId).toList());
     return OrderWithAccount.read(engine, batch)
         .map(
             each -> {
               OrderId id = each.order().id();
-              Optional<User> customer =
-                  customers.computeIfAbsent(each.order().userId(), engine.users()::find);
+              Optional<User> customer = Optional.ofNullable(customers.get(each.order().userId()));
               String name = customer.map(User::name).orElse("");
               List<@Nullable Object> cells =
                   ChargeColumns.append(

@@ -2,6 +2,7 @@ package io.orderingengine.spring.console.internal.report;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
@@ -60,16 +61,15 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
 
   private List<List<@Nullable Object>> rows(List<OrderId> ids) {
     Map<OrderId, List<RecordedPaymentEvent>> events = engine.reports().paymentEvents(ids);
+    List<OrderId> moved =
+        ids.stream()
+            .filter(id -> events.getOrDefault(id, List.of()).stream().anyMatch(this::isInPeriod))
+            .toList();
     List<List<@Nullable Object>> rows = new ArrayList<>();
-    for (OrderId id : ids) {
-      List<RecordedPaymentEvent> own =
-          events.getOrDefault(id, List.of()).stream().filter(this::isInPeriod).toList();
-      if (!own.isEmpty()) {
-        engine
-            .orders()
-            .find(id)
-            .ifPresent(order -> own.forEach(event -> rows.add(row(order, event))));
-      }
+    for (OrderDetails details : engine.orders().details(moved).values()) {
+      events.getOrDefault(details.order().id(), List.of()).stream()
+          .filter(this::isInPeriod)
+          .forEach(event -> rows.add(row(details.order(), event)));
     }
     return rows;
   }
