@@ -20,6 +20,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface UserOrders {
+  /**
+   * The number of changes, by anybody, after which the user can only pay an order in full or cancel
+   * it. Any other command that would change it is rejected with {@link TooManyChanges}. The limit
+   * keeps one customer from slowing down the shop's reports, which read every change.
+   */
+  int MAX_CHANGES = 500;
+
   // Reading orders
 
   /**

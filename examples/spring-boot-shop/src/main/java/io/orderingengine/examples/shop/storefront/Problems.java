@@ -65,6 +65,7 @@ final class Problems {
       case "PAYMENT_AMOUNT_CHANGED" -> "Your cart has changed. Check its total.";
       case "NOT_REPLACEABLE", "ALREADY_REPLACED" -> "This order can no longer be changed.";
       case "TOO_MANY_REPLACEMENTS" -> "Pay or cancel your unpaid order in My orders first.";
+      case "TOO_MANY_CHANGES" -> "This order was changed too often. Contact us to change it again.";
       case "NOT_CANCELLABLE", "ALREADY_SHIPPED" -> "This order can no longer be cancelled.";
       default -> "Check this page, and try again.";
     };
