@@ -35,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,12 +62,14 @@ public final class CreditNotes {
   private final StoredOrder order;
   private final List<RefundRow> refunds;
   private final Map<Long, List<ReturnedLine>> lines;
+  private final Map<Long, OrderItemRow> items;
 
   public CreditNotes(LoadedOrder loaded) {
     this.loaded = loaded;
     order = StoredOrder.of(loaded);
     refunds = loaded.get(Table.REFUNDS).stream().sorted(RefundSequence.OLDEST_FIRST).toList();
     lines = RefundItemEncoding.lines(loaded);
+    items = loaded.rows().items().stream().collect(Collectors.toMap(OrderItemRow::id, row -> row));
   }
 
   private static boolean hasCancellation(OrderRows rows) {
@@ -158,7 +162,7 @@ public final class CreditNotes {
   }
 
   private OrderItemRow item(long id) {
-    return loaded.rows().items().stream().filter(row -> row.id() == id).findAny().orElseThrow();
+    return Optional.ofNullable(items.get(id)).orElseThrow();
   }
 
   private RefundLine line(ReturnedLine line) {
@@ -209,8 +213,9 @@ public final class CreditNotes {
 
   private List<CreditNoteLine> noteLines(NoteAmounts note, @Nullable TaxBreakdown tax) {
     List<CreditNoteLine> lines = new ArrayList<>();
+    Map<Long, Long> earlier = note.earlierReductions();
     for (ReturnedLine line : note.lines()) {
-      long reduction = note.earlierReduction(line.lineId());
+      long reduction = earlier.getOrDefault(line.lineId(), 0L);
       lines.add(
           new CreditNoteLine(
               CreditNoteLine.Type.RETURN,

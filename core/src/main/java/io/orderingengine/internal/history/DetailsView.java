@@ -57,6 +57,7 @@ public enum DetailsView {
   private static List<OrderLine> lines(
       Order order, OrderFacts facts, RefundParts parts, @Nullable TaxBreakdown tax) {
     Goods goods = facts.goods();
+    long[] refundable = parts.refundable(facts);
     List<OrderLine> lines = new ArrayList<>();
     for (int i = 0; i < order.items().size(); i++) {
       OrderItem item = order.items().get(i);
@@ -75,7 +76,7 @@ public enum DetailsView {
                 item.quantity() - exchanged,
                 unitPrice,
                 tax == null ? null : tax.lines().get(i).percent(),
-                Money.of(parts.refundable(goods.lines().get(i), facts))));
+                Money.of(refundable[i])));
       }
     }
     return lines;

@@ -1,7 +1,7 @@
 package io.orderingengine.internal.report;
 
 import io.orderingengine.internal.history.MoneyWalk;
-import io.orderingengine.internal.order.model.Goods;
+import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.ReturnedLine;
 import io.orderingengine.internal.report.SalesRows.Other;
@@ -16,7 +16,9 @@ import io.orderingengine.value.Money;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,7 @@ final class OrderSales {
   private final SalesRows report;
   private final @Nullable OrderTax tax;
   private final OrderedSales ordered;
+  private final Map<Long, Line> orderedLines;
 
   /** The options and the fee after the credit notes so far, whether the order counts or not. */
   private final SalesRows rows = new SalesRows();
@@ -47,6 +50,7 @@ final class OrderSales {
     this.walk = walk;
     this.period = period;
     this.report = report;
+    orderedLines = walk.order().facts().goods().orderedLines();
     tax = walk.notes().taxWithReductions();
     ordered = new OrderedSales(walk.order(), tax == null ? null : tax.order());
     ordered
@@ -158,8 +162,9 @@ final class OrderSales {
   private List<Part> parts(NoteAmounts note) {
     TaxBreakdown own = tax == null ? null : tax.refunds().get(note.id());
     List<Part> parts = new ArrayList<>();
+    Map<Long, Long> earlier = note.earlierReductions();
     for (ReturnedLine line : note.lines()) {
-      long amount = line.amount() - note.earlierReduction(line.lineId());
+      long amount = line.amount() - earlier.getOrDefault(line.lineId(), 0L);
       parts.add(new Part(optionOf(line.lineId()), line.units(), amount, taxed(own, parts.size())));
     }
     note.reductions()
@@ -178,7 +183,7 @@ final class OrderSales {
 
   /** A replacement counts for the option that was ordered. */
   private RowName optionOf(long lineId) {
-    Goods goods = walk.order().facts().goods();
-    return new SalesRows.Option(goods.orderedLineOf(goods.line(lineId)).optionId());
+    return new SalesRows.Option(
+        Optional.ofNullable(orderedLines.get(lineId)).orElseThrow().optionId());
   }
 }

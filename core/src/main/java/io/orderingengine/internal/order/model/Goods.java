@@ -132,6 +132,11 @@ public record Goods(List<Line> lines, List<Exchange> exchanges, @Nullable Instan
         .longValueExact();
   }
 
+  /** Returns the {@linkplain #orderedLineOf ordered line} of each line, by the line's id. */
+  public Map<Long, Line> orderedLines() {
+    return lines.stream().collect(Collectors.toMap(Line::id, this::orderedLineOf));
+  }
+
   /** Follows a replacement's exchanges backwards. Their times may come from clocks that differ. */
   public Line orderedLineOf(Line line) {
     Line ordered = line;

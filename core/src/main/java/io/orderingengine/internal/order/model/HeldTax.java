@@ -12,6 +12,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -21,8 +23,9 @@ import java.util.function.LongUnaryOperator;
  * thread-safe.
  */
 public final class HeldTax {
-  private final Goods goods;
   private final TaxBreakdown order;
+  private final Map<Long, Line> orderedLines;
+  private final Map<Long, TaxedAmount> taxOfLines = new HashMap<>();
 
   /** The refunded units, by the id of the ordered line. */
   private final Map<Long, Long> refundedUnits = new HashMap<>();
@@ -34,7 +37,10 @@ public final class HeldTax {
   private TaxedAmount feeLeft;
 
   private HeldTax(Goods goods, TaxBreakdown order) {
-    this.goods = goods;
+    orderedLines = goods.orderedLines();
+    for (int i = 0; i < goods.lines().size(); i++) {
+      taxOfLines.put(goods.lines().get(i).id(), order.lines().get(i));
+    }
     this.order = order;
     held = AmountsByRate.of(order.rates());
     feeLeft = order.fee();
@@ -79,8 +85,9 @@ public final class HeldTax {
   private TaxBreakdown refund(NoteAmounts note) {
     long left = note.amount();
     List<TaxedAmount> lines = new ArrayList<>();
+    Map<Long, Long> earlier = note.earlierReductions();
     for (ReturnedLine line : note.lines()) {
-      long deducted = note.earlierReduction(line.lineId());
+      long deducted = earlier.getOrDefault(line.lineId(), 0L);
       TaxedAmount value = minus(nextUnits(line), deduct(line.lineId(), deducted));
       TaxedAmount taken = take(value, Math.min(left, line.amount() - deducted));
       lines.add(taken);
@@ -104,7 +111,7 @@ public final class HeldTax {
    * do not add up.
    */
   private TaxedAmount reduce(long lineId, long amount) {
-    Line ordered = goods.orderedLineOf(goods.line(lineId));
+    Line ordered = orderedLine(lineId);
     TaxedAmount before = reductionOf(ordered);
     TaxedAmount after = AmountsByRate.part(taxOf(ordered), before.gross().amount() + amount);
     reductions.put(ordered.id(), after);
@@ -113,7 +120,7 @@ public final class HeldTax {
 
   /** Returns a share of a line's reductions, with the tax that they have already given back. */
   private TaxedAmount deduct(long lineId, long amount) {
-    Line ordered = goods.orderedLineOf(goods.line(lineId));
+    Line ordered = orderedLine(lineId);
     TaxedAmount share = AmountsByRate.part(reductionOf(ordered), amount);
     reductions.put(ordered.id(), minus(reductionOf(ordered), share));
     return share;
@@ -124,7 +131,11 @@ public final class HeldTax {
   }
 
   private TaxedAmount taxOf(Line ordered) {
-    return order.lines().get(goods.lines().indexOf(ordered));
+    return Objects.requireNonNull(taxOfLines.get(ordered.id()));
+  }
+
+  private Line orderedLine(long lineId) {
+    return Optional.ofNullable(orderedLines.get(lineId)).orElseThrow();
   }
 
   private static TaxedAmount minus(TaxedAmount whole, TaxedAmount part) {
@@ -134,7 +145,7 @@ public final class HeldTax {
 
   /** Returns what the units have cost, with their own tax, and counts them as refunded. */
   private TaxedAmount nextUnits(ReturnedLine returned) {
-    Line ordered = goods.orderedLineOf(goods.line(returned.lineId()));
+    Line ordered = orderedLine(returned.lineId());
     TaxedAmount whole = taxOf(ordered);
     long after = refundedUnits.merge(ordered.id(), returned.units(), Long::sum);
     LongUnaryOperator taxOf =

@@ -37,9 +37,15 @@ public record NoteAmounts(
     return byLine;
   }
 
-  /** Returns the share of earlier reductions that this note deducts from returned units. */
-  public long earlierReduction(long lineId) {
-    return -RefundPart.sum(parts.stream().filter(part -> part.amount() < 0).toList(), lineId);
+  /**
+   * Returns the shares of earlier reductions that this note deducts from returned units, by line
+   * id.
+   */
+  public Map<Long, Long> earlierReductions() {
+    Map<Long, Long> shares =
+        RefundPart.sumsByLine(parts.stream().filter(part -> part.amount() < 0).toList());
+    shares.replaceAll((line, share) -> -share);
+    return shares;
   }
 
   /** Returns the sum of the lines and the fee, without any reductions. */

@@ -1,6 +1,8 @@
 package io.orderingengine.internal.order.model;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -21,5 +23,16 @@ public record RefundPart(@Nullable Long lineId, long amount) {
         .filter(part -> Objects.equals(part.lineId, lineId))
         .mapToLong(RefundPart::amount)
         .sum();
+  }
+
+  /** Returns the sum for each line that has parts. */
+  static Map<Long, Long> sumsByLine(List<RefundPart> parts) {
+    Map<Long, Long> sums = new HashMap<>();
+    for (RefundPart part : parts) {
+      if (part.lineId != null) {
+        sums.merge(part.lineId, part.amount, Long::sum);
+      }
+    }
+    return sums;
   }
 }

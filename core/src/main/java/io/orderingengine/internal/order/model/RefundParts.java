@@ -5,7 +5,9 @@ import io.orderingengine.order.NewRefund;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,8 +33,12 @@ public record RefundParts(long fee, List<RefundPart> all) {
     return Math.min(room(order), feeLeft());
   }
 
-  public long refundable(Line line, OrderFacts order) {
-    return Math.min(room(order), valueLeft(line, order.goods()));
+  /** Returns what is left to refund of each of the order's lines, in their sequence. */
+  public long[] refundable(OrderFacts order) {
+    long room = room(order);
+    return LongStream.of(valuesLeft(order.goods().lines(), order.goods()))
+        .map(value -> Math.min(room, value))
+        .toArray();
   }
 
   /** Returns the part of the price that was neither refunded nor withheld. */
@@ -46,16 +52,20 @@ public record RefundParts(long fee, List<RefundPart> all) {
     return fee - RefundPart.sum(all, null);
   }
 
-  long valueLeft(Line line, Goods goods) {
-    return goods.remainingValue(line) - reduction(line, goods);
+  /** Returns the value of each line's remaining units, after their reduction. */
+  long[] valuesLeft(List<Line> lines, Goods goods) {
+    Map<Long, Long> sums = RefundPart.sumsByLine(all);
+    return lines.stream()
+        .mapToLong(line -> goods.remainingValue(line) - reduction(line, goods, sums))
+        .toArray();
   }
 
   /**
    * Returns the reduction of the remaining units. A process of schema version 12 may have taken
    * units back without deducting it.
    */
-  private long reduction(Line line, Goods goods) {
-    return Math.min(RefundPart.sum(all, line.id()), goods.remainingValue(line));
+  private static long reduction(Line line, Goods goods, Map<Long, Long> sums) {
+    return Math.min(sums.getOrDefault(line.id(), 0L), goods.remainingValue(line));
   }
 
   /** Returns the negative shares of the units that {@code after} has taken back. */
@@ -66,8 +76,9 @@ public record RefundParts(long fee, List<RefundPart> all) {
 
   private List<RefundPart> deductions(Goods goods, ToLongFunction<Line> units) {
     List<RefundPart> shares = new ArrayList<>();
+    Map<Long, Long> sums = RefundPart.sumsByLine(all);
     for (Line line : goods.lines()) {
-      long reduction = reduction(line, goods);
+      long reduction = reduction(line, goods, sums);
       long share =
           reduction <= 0
               ? 0

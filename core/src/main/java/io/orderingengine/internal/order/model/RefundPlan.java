@@ -89,8 +89,7 @@ public final class RefundPlan {
   private @Nullable Rejection reduce(ProductOptionId option, Money amount) {
     RefundParts all = earlier.plus(parts);
     List<Line> reduced = order.goods().linesOf(option.value());
-    long[] values =
-        reduced.stream().mapToLong(line -> all.valueLeft(line, order.goods())).toArray();
+    long[] values = all.valuesLeft(reduced, order.goods());
     long left = Math.min(RefundParts.room(order), LongStream.of(values).sum());
     if (amount.amount() > left) {
       return new RefundPartTooLarge(order.id(), option, amount, Money.of(left));

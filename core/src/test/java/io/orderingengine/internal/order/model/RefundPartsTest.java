@@ -44,7 +44,7 @@ class RefundPartsTest {
 
     assertThat(note.amount()).isEqualTo(1_450);
     assertThat(note.itemized()).isEqualTo(1_500);
-    assertThat(note.earlierReduction(MUG_LINE)).isEqualTo(100);
+    assertThat(note.earlierReductions().get(MUG_LINE)).isEqualTo(100);
     assertThat(note.reductions()).isEqualTo(Map.of(MUG_LINE, 50L));
     assertThat(note.fee()).isEqualTo(500);
     assertThat(refundable(MUG_LINE)).isEqualTo(1_750);
@@ -168,7 +168,8 @@ class RefundPartsTest {
   }
 
   private long refundable(long lineId) {
-    return order.parts().refundable(order.facts().goods().line(lineId), order.facts());
+    Goods goods = order.facts().goods();
+    return order.parts().refundable(order.facts())[goods.lines().indexOf(goods.line(lineId))];
   }
 
   private static Outcome<NoteAmounts> quote(TestOrder order, NewRefund refund) {
