@@ -93,6 +93,8 @@ public abstract class AccountsContract extends AbstractInvoiceContract {
   void otherChangesHaveTypes() {
     Orders orders = engine.orders().withReason("ticket");
     orders.changeDeadline(order, START.plusSeconds(60)).orElseThrow();
+    orders.acceptUnpaid(order).orElseThrow();
+    orders.acceptOnTerms(order, 30).orElseThrow();
     received("c", 1_000);
     long parcel = orders.ship(order, NewShipment.ofRest(), "k").orElseThrow().id();
     orders.changeShipmentReference(order, parcel, "deadline soon").orElseThrow();
@@ -104,7 +106,8 @@ public abstract class AccountsContract extends AbstractInvoiceContract {
     engine.payments().withReason("ticket").retryRefund(pending().get(0).id()).orElseThrow();
 
     assertThat(orders.history(order).stream().flatMap(entry -> entry.otherChange().stream()))
-        .containsExactly(OrderHistoryEntry.OtherChange.values());
+        .containsExactlyInAnyOrder(OrderHistoryEntry.OtherChange.values())
+        .startsWith(OrderHistoryEntry.OtherChange.DEADLINE, OrderHistoryEntry.OtherChange.TERM);
     assertThat(orders.history(order).stream().flatMap(entry -> entry.newDeadline().stream()))
         .containsExactly(START.plusSeconds(60));
   }
