@@ -40,6 +40,7 @@ class CanCancelTest {
   private enum Step {
     PAY,
     ACCEPT_UNPAID,
+    HOLD,
     SHIP_ONE,
     SHIP_REST,
     VOID_LAST_SHIPMENT,
@@ -102,6 +103,7 @@ class CanCancelTest {
     return switch (step) {
       case PAY -> orders.pay(id);
       case ACCEPT_UNPAID -> orders.acceptUnpaid(id);
+      case HOLD -> orders.hold(id, "review");
       case SHIP_ONE -> orders.ship(id, NewShipment.of(mug, 1), key);
       case SHIP_REST -> orders.ship(id);
       case VOID_LAST_SHIPMENT ->

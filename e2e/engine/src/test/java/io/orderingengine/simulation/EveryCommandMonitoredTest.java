@@ -213,6 +213,7 @@ class EveryCommandMonitoredTest {
           Stream.of(
               "text",
               1L,
+              1,
               true,
               one,
               Instant.now().plusSeconds(60),

@@ -303,11 +303,13 @@ class StatementCountTest {
       OrderId order = shop.placed(1);
       sent.clear();
       List.of(shop.quote(2), shop.checkout(2), shop.pay(2), shop.cancel(2)).forEach(Runnable::run);
-      assertThat(sent).isNotEmpty().noneMatch(sql -> sql.contains("_tax"));
+      assertThat(sent)
+          .isNotEmpty()
+          .noneMatch(sql -> sql.matches("(?s).*ordering_order(_item)?_tax.*"));
 
       shop.engine.orders().removeCoupon(order).orElseThrow();
       assertThat(sent)
-          .filteredOn(sql -> sql.contains("_tax"))
+          .filteredOn(sql -> sql.matches("(?s).*ordering_order(_item)?_tax.*"))
           .singleElement()
           .asString()
           .startsWith("SELECT")
