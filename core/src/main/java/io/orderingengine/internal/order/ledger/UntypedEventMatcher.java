@@ -48,7 +48,7 @@ record UntypedEventMatcher(PaymentLedger ledger, ProviderPayment payment) {
     Reversal undone =
         payment.reversal(event.id()).filter(reversal -> reversal.undoneAt() != null).orElse(null);
     if (undone != null && undone.amount() != amount) {
-      ledger.entries().remove(undone);
+      ledger.remove(undone);
       ledger.add(
           new Reversal(
               undone.entryId(),

@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Used for one decision; not thread-safe.
  */
 public final class LedgerPersistence {
-  /**
-   * The maximum size of a ledger. It is below the row limit of the store's queries, so a ledger is
-   * always read completely.
-   */
+  /** Every command on an order reads its whole ledger, so the size needs a limit. */
   private static final int MAX_ROWS = 5_000;
 
   private final @Nullable DecisionContext context;
@@ -71,7 +70,7 @@ public final class LedgerPersistence {
   private void load(RepaymentRow row) {
     storedEntries.put(row.id(), row);
     rows.put(row.id(), row);
-    ledger.entries().addAll(LedgerEntryEncoding.decode(row, source.paymentId(row.reference())));
+    LedgerEntryEncoding.decode(row, source.paymentId(row.reference())).forEach(ledger::load);
     newest = LedgerEntryEncoding.idOf(row);
   }
 
@@ -117,7 +116,14 @@ public final class LedgerPersistence {
               entry.id(), id -> LedgerEntryEncoding.newRow(entry, order.order().id()));
       rows.put(row.id(), LedgerEntryEncoding.encode(entry, row));
     }
-    ledger.payments().forEach(this::offsetReversals);
+    Set<String> reversed =
+        rows.values().stream()
+            .filter(LedgerEntryEncoding::countsAsReversal)
+            .map(row -> source.paymentId(row.reference()))
+            .collect(Collectors.toSet());
+    ledger.payments().stream()
+        .filter(payment -> payment.netReversal() > 0 || reversed.contains(payment.id()))
+        .forEach(this::offsetReversals);
   }
 
   private void offsetReversals(ProviderPayment payment) {
@@ -239,11 +245,10 @@ public final class LedgerPersistence {
     context().insert(Table.REPAYMENTS, row);
   }
 
-  /** Throws if the ledger exceeds {@link #MAX_ROWS}, so that it never grows too large to read. */
+  /** Counts the new rows too. A pending refund is always stored, because the shop owes it. */
   private void requireRoom() {
-    if (ledger.payments().size() + storedEntries.size() > MAX_ROWS) {
-      throw new IllegalStateException(
-          "order %s has more than %s payment events".formatted(order.order().id(), MAX_ROWS));
+    if (ledger.payments().size() + rows.size() > MAX_ROWS) {
+      throw new LedgerFullException(order.order().id(), MAX_ROWS);
     }
   }
 }
