@@ -23,9 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param after the position after which the page starts, or null for the first page
  * @param runningTotal the running total at that position, which only the pages of a balance's
  *     statement pass on; otherwise null
+ * @param totalStamp identifies the state of the balance for which the running total holds; null if
+ *     it holds for good
  */
 public record PageRequest(
-    int size, boolean newestFirst, @Nullable Position after, @Nullable Money runningTotal) {
+    int size,
+    boolean newestFirst,
+    @Nullable Position after,
+    @Nullable Money runningTotal,
+    @Nullable Long totalStamp) {
   /** The maximum page size. */
   public static final int MAX_SIZE = 1_000;
 
@@ -33,11 +39,12 @@ public record PageRequest(
   public PageRequest {
     Require.within(1, MAX_SIZE, "size", size);
     runningTotal = after == null ? null : runningTotal;
+    totalStamp = runningTotal == null ? null : totalStamp;
   }
 
   /** Creates a request without a running total. */
   public PageRequest(int size, boolean newestFirst, @Nullable Position after) {
-    this(size, newestFirst, after, null);
+    this(size, newestFirst, after, null, null);
   }
 
   /** Returns a request for the first page, with the oldest items first. */
@@ -60,7 +67,9 @@ public record PageRequest(
   /** Returns this request as a short, URL-safe token that {@link #of(String)} parses. */
   public String token() {
     String begin = (newestFirst ? "n" : "o") + size;
-    String end = runningTotal == null ? "" : "_t" + runningTotal;
+    String end =
+        (runningTotal == null ? "" : "_t" + runningTotal)
+            + (totalStamp == null ? "" : "_" + totalStamp);
     return after == null ? begin : begin + "_" + micros(after.createdAt()) + "_" + after.id() + end;
   }
 
@@ -86,13 +95,14 @@ public record PageRequest(
   }
 
   private static PageRequest parsed(String token) {
-    String[] parts = token.substring(1).split("_", 4);
+    String[] parts = token.substring(1).split("_", 5);
     boolean newestFirst = token.charAt(0) == 'n';
     return new PageRequest(
         Integer.parseInt(parts[0]),
         newestFirst,
         parts.length == 1 ? null : new Position(time(parts[1]), Long.parseLong(parts[2])),
-        parts.length == 4 ? Money.of(parts[3].substring(1)) : null);
+        parts.length >= 4 ? Money.of(parts[3].substring(1)) : null,
+        parts.length == 5 ? Long.valueOf(parts[4]) : null);
   }
 
   private static long micros(Instant time) {

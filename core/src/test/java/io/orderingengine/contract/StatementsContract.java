@@ -80,6 +80,24 @@ public abstract class StatementsContract extends StoreContract {
   }
 
   @Test
+  void freshEntriesAreSummedAgainOnlyAfterTheBalanceHasChanged() {
+    PageRequest third =
+        engine.balances().statement(ada, second(PageRequest.newestFirst(1))).next().orElseThrow();
+    var watched = new InterleavingStore(store);
+    watched.beforeNextQuery(
+        "statement",
+        () -> {
+          throw new AssertionError("the store had to sum");
+        });
+
+    assertThat(balances(engine(watched, clock), ada, PageRequest.of(third.token())))
+        .containsExactly(60L, 30L, 10L, 0L);
+
+    commitEntries(ada, START.plusMillis(1), List.of(1L));
+    assertThat(balances(engine, ada, third)).containsExactly(61L, 31L, 11L, 1L, 0L);
+  }
+
+  @Test
   void backdatedEntryIsIncludedInLaterPages() {
     PageRequest second = second(PageRequest.newestFirst(2));
     commitEntries(ada, START.plusMillis(1), List.of(1L));

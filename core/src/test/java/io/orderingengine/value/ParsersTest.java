@@ -35,7 +35,7 @@ class ParsersTest {
           "0",
           String.valueOf(Long.MAX_VALUE),
           PageRequest.newestFirst(20).token(),
-          new PageRequest(20, true, new Position(Instant.EPOCH, 7), Money.of(-5)).token(),
+          new PageRequest(20, true, new Position(Instant.EPOCH, 7), Money.of(-5), -9L).token(),
           PageRequest.oldestFirst(1_000)
               .after(new Position(Instant.parse("2026-01-02T03:04:05.678901Z"), 77))
               .token());

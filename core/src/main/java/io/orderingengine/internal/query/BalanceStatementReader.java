@@ -6,6 +6,7 @@ import io.orderingengine.balance.StatementLine;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.CreditRefunds;
 import io.orderingengine.spi.BalanceHistoryRow;
+import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StatementRows;
@@ -17,6 +18,7 @@ import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>History entries do not store the running balance, because all concurrent commands on the same
  * balance would then conflict. The store normally computes the running balance from the current
- * balance and all newer entries. If a page ends with an old entry, the running balance is instead
- * passed along in the request for the next page. That entry must be so old that no open transaction
- * can still commit an earlier entry.
+ * balance and all newer entries. That would make a whole statement quadratic, so each page passes
+ * its running balance on in the request for the next one. It holds for good if the page's last
+ * entry is so old that no open transaction can still commit an earlier one. Otherwise, it holds
+ * while the balance's row has the same stamp.
  *
  * <p>Pages are cut in the order of the times. {@link StatementOrder} then decides which entry each
  * place shows, so a page that begins or ends with a negative balance also reads its neighbors.
@@ -41,12 +44,19 @@ public record BalanceStatementReader(QueryGateway reader) {
   /** An upper bound on the time that a command or the application's transaction takes to commit. */
   private static final Duration COMMIT_DELAY = Duration.ofMinutes(5);
 
+  /** A large odd number, so that no change of the amount cancels a change of the time. */
+  private static final long STAMP_FACTOR = 0x9E3779B97F4A7C15L;
+
   /**
    * A line's place in the order of the times.
    *
    * @param nextStart the {@link StatementRows#start} of a page that continues after this place
    */
-  private record Place(Position position, long nextStart, StatementLine line) {}
+  private record Place(
+      Position position, long nextStart, @Nullable Long stamp, StatementLine line) {}
+
+  /** A page's rows, and the balance's stamp from before they were read, if it was taken. */
+  private record StampedRows(StatementRows rows, @Nullable Long stamp) {}
 
   /** Returns a full page, even if some entries have no line of their own. */
   public Page<StatementLine> page(long userId, PageRequest request) {
@@ -60,7 +70,8 @@ public record BalanceStatementReader(QueryGateway reader) {
   }
 
   private static PageRequest withSize(PageRequest request, int size) {
-    return new PageRequest(size, request.newestFirst(), request.after(), request.runningTotal());
+    return new PageRequest(
+        size, request.newestFirst(), request.after(), request.runningTotal(), request.totalStamp());
   }
 
   /** Merges the entries of each refund of store credit; see {@link CreditRefunds}. */
@@ -110,7 +121,8 @@ public record BalanceStatementReader(QueryGateway reader) {
         reader.page(
             request,
             (queries, keyset) ->
-                places(read(userId, request, keyset, queries), keyset.newestFirst(), queries),
+                places(
+                    read(userId, request, keyset, settled, queries), keyset.newestFirst(), queries),
             Place::position,
             place -> place);
     return new Page<>(
@@ -118,15 +130,34 @@ public record BalanceStatementReader(QueryGateway reader) {
         page.next().map(next -> carry(next, page.items(), settled)));
   }
 
-  private static StatementRows read(
-      long userId, PageRequest request, Keyset keyset, StoreQueries queries) {
-    if (request.after() == null && !request.newestFirst()) {
-      return new StatementRows(queries.balanceHistory(userId, keyset), 0);
+  /** Takes no stamp for a first page, because most readers stop there. */
+  private static StampedRows read(
+      long userId, PageRequest request, Keyset keyset, Instant settled, StoreQueries queries) {
+    Position after = request.after();
+    if (after == null) {
+      return new StampedRows(
+          request.newestFirst()
+              ? queries.statement(userId, keyset)
+              : new StatementRows(queries.balanceHistory(userId, keyset), 0),
+          null);
     }
     Money carried = request.runningTotal();
-    return carried != null && belongsTo(userId, request.after(), queries)
-        ? new StatementRows(queries.balanceHistory(userId, keyset), carried.amount())
-        : queries.statement(userId, keyset);
+    if (carried != null && belongsTo(userId, after, queries)) {
+      var rows = new StatementRows(queries.balanceHistory(userId, keyset), carried.amount());
+      Long stamp = request.totalStamp();
+      if (stamp == null || stamp == stamp(userId, queries)) {
+        return new StampedRows(rows, stamp);
+      }
+    }
+    Long stamp = after.createdAt().isAfter(settled) ? stamp(userId, queries) : null;
+    return new StampedRows(queries.statement(userId, keyset), stamp);
+  }
+
+  private static long stamp(long userId, StoreQueries queries) {
+    BalanceRow row = queries.find(Table.BALANCES, userId);
+    return row == null
+        ? 0
+        : row.balance() * STAMP_FACTOR + ChronoUnit.MICROS.between(Instant.EPOCH, row.modifiedAt());
   }
 
   private static boolean belongsTo(long userId, @Nullable Position position, StoreQueries queries) {
@@ -135,7 +166,8 @@ public record BalanceStatementReader(QueryGateway reader) {
     return entry != null && entry.balanceId() == userId;
   }
 
-  private static List<Place> places(StatementRows rows, boolean newestFirst, StoreQueries queries) {
+  private static List<Place> places(StampedRows read, boolean newestFirst, StoreQueries queries) {
+    StatementRows rows = read.rows();
     if (rows.entries().isEmpty()) {
       return List.of();
     }
@@ -147,7 +179,11 @@ public record BalanceStatementReader(QueryGateway reader) {
       BalanceHistoryRow row = byTime.get(i);
       long after = balance + row.amount();
       places.add(
-          new Place(QueryGateway.position(row), newestFirst ? balance : after, lines.get(i)));
+          new Place(
+              QueryGateway.position(row),
+              newestFirst ? balance : after,
+              read.stamp(),
+              lines.get(i)));
       balance = after;
     }
     return newestFirst ? reversed(places) : places;
@@ -191,9 +227,14 @@ public record BalanceStatementReader(QueryGateway reader) {
 
   private static PageRequest carry(PageRequest next, List<Place> places, Instant settled) {
     Place last = places.get(places.size() - 1);
-    return last.position().createdAt().isAfter(settled)
-        ? next
-        : new PageRequest(
-            next.size(), next.newestFirst(), next.after(), Money.of(last.nextStart()));
+    boolean isFinal = !last.position().createdAt().isAfter(settled);
+    return isFinal || last.stamp() != null
+        ? new PageRequest(
+            next.size(),
+            next.newestFirst(),
+            next.after(),
+            Money.of(last.nextStart()),
+            isFinal ? null : last.stamp())
+        : next;
   }
 }

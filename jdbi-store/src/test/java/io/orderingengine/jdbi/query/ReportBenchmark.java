@@ -247,7 +247,7 @@ class ReportBenchmark {
     for (int page = 0; page < scaled(100) - 1; page++) {
       deep = engine.balances().statement(user, deep).next().orElseThrow();
     }
-    var last = new PageRequest(50, true, deep.after(), deep.runningTotal());
+    var last = new PageRequest(50, true, deep.after(), deep.runningTotal(), deep.totalStamp());
     PAGES.time(
         "statement after 99,000 entries",
         () -> engine.balances().statement(user, last).items().size());

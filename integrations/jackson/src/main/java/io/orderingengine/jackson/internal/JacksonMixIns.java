@@ -263,7 +263,8 @@ public final class JacksonMixIns {
         @JsonProperty("size") int size,
         @JsonProperty("newestFirst") boolean newestFirst,
         @JsonProperty("after") Position after,
-        @JsonProperty("runningTotal") Money runningTotal) {}
+        @JsonProperty("runningTotal") Money runningTotal,
+        @JsonProperty("totalStamp") Long totalStamp) {}
 
     @JsonValue
     abstract String token();
