@@ -9,12 +9,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Reads a report's lines in slices of time. A slice is at most a day long, and shrinks until it has
- * few enough rows, so only the lines of a single instant can exceed that number. Thread-safe.
+ * Reads a report's lines in slices of time. The first slice is a day long. Slices grow while they
+ * have few rows, and shrink until they have few enough, so only the lines of a single instant can
+ * exceed that number. Thread-safe.
  */
 record TimeSlices<T>(ReportDays period, Source<T> source) {
   private static final int MAX_ROWS = 2_000;
-  private static final long MAX_MICROS = TimeUnit.DAYS.toMicros(1);
+  private static final long FIRST_MICROS = TimeUnit.DAYS.toMicros(1);
+  private static final long MAX_MICROS = TimeUnit.DAYS.toMicros(16);
   private static final int MAX_GROWTH = 4;
 
   interface Source<T> {
@@ -39,7 +41,7 @@ record TimeSlices<T>(ReportDays period, Source<T> source) {
 
   Stream<T> lines() {
     return Stream.iterate(
-            Optional.of(new Slice<T>(List.of(), period.start(), MAX_MICROS)),
+            Optional.of(new Slice<T>(List.of(), period.start(), FIRST_MICROS)),
             Optional::isPresent,
             slice -> slice.flatMap(this::next))
         .flatMap(slice -> slice.orElseThrow().lines().stream());

@@ -80,6 +80,14 @@ public interface SqlSyntax {
   }
 
   /**
+   * Returns whether an {@link #outerJoinClause} can read an index range whose bounds come from each
+   * outer row. InnoDB uses only the equalities of such a condition.
+   */
+  default boolean joinsByIndexRanges() {
+    return false;
+  }
+
+  /**
    * Returns whether a few rows of several tables are read fastest with one SELECT whose keys are
    * constants. That statement has one batch item, and uses its {@linkplain #itemColumn columns}
    * without a FROM item.

@@ -82,12 +82,13 @@ record PartSource(Table<? extends Row> table, @Nullable Function<Row, Long> orde
         Table.BALANCE_HISTORIES,
         null,
         (orders, queries) -> {
-          List<BalanceHistoryRow> all =
-              queries.balanceEntriesOf(
-                  orders.stream().map(LoadedOrder::row).toList(), PartSource::earliestEntry);
+          List<OrderRow> rows = orders.stream().map(LoadedOrder::row).toList();
+          Map<Long, List<BalanceHistoryRow>> byOrder =
+              queries.balanceEntriesOf(rows, PartSource::earliestEntry).stream()
+                  .filter(row -> row.orderId() != null)
+                  .collect(Collectors.groupingBy(row -> Objects.requireNonNull(row.orderId())));
           return order ->
-              all.stream()
-                  .filter(row -> Objects.equals(row.orderId(), order.id()))
+              byOrder.getOrDefault(order.id(), List.of()).stream()
                   .filter(row -> !row.createdAt().isBefore(earliestEntry(order.row())))
                   .filter(row -> !row.createdAt().isAfter(order.row().modifiedAt()))
                   .distinct()

@@ -79,6 +79,11 @@ final class PostgreSqlSyntax implements SqlSyntax {
         .formatted(table, alias, condition);
   }
 
+  @Override
+  public boolean joinsByIndexRanges() {
+    return true;
+  }
+
   private static String lateral(String table, String alias, String where) {
     return " CROSS JOIN LATERAL (SELECT * FROM %s WHERE %s OFFSET 0) AS %s"
         .formatted(table, where, alias);
