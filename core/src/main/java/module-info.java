@@ -11,6 +11,7 @@ module io.orderingengine.core {
   exports io.orderingengine;
   exports io.orderingengine.audit;
   exports io.orderingengine.balance;
+  exports io.orderingengine.bulk;
   exports io.orderingengine.catalog;
   exports io.orderingengine.support to
       io.orderingengine.imports,

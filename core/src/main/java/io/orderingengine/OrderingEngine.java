@@ -2,6 +2,8 @@ package io.orderingengine;
 
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.balance.Balances;
+import io.orderingengine.bulk.BulkCommand;
+import io.orderingengine.bulk.BulkCommands;
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.event.Events;
@@ -12,8 +14,11 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.report.Reports;
 import io.orderingengine.user.Users;
+import io.orderingengine.value.InvalidItem;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Outcome;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.DoubleConsumer;
 
 /**
@@ -108,6 +113,41 @@ public interface OrderingEngine extends AutoCloseable {
 
   /** Returns the API for the shop's totals and its open work. */
   Reports reports();
+
+  /**
+   * Runs one command for each item, many times faster than a loop of single calls.
+   *
+   * <pre>{@code
+   * engine.inBulk(
+   *     subscribers,
+   *     (bulk, userId) -> bulk.issueCoupon(couponId, userId, "spring-mailing"),
+   *     (userId, outcome) -> outcome.rejection().ifPresent(reason -> report(userId, reason)));
+   * }</pre>
+   *
+   * <p>Each item has its own outcome, and a rejected item stops no other. Items that concern the
+   * same row take effect in the input's sequence. If {@code command} throws an {@link
+   * IllegalArgumentException}, that item is rejected with {@link InvalidItem}. So is an item whose
+   * stored rows are damaged.
+   *
+   * <p>The job takes up to 500 items at a time from the input, and commits them together, so its
+   * memory does not grow with the input. Both functions run on the calling thread, and may call the
+   * engine. A long job logs its progress every ten seconds. Listeners see it as one command, of the
+   * kind {@code bulk}.
+   *
+   * <p>The job is not atomic. Any other exception ends it, also one from your functions, and items
+   * that were not reported yet may have been committed. Run the same input again to finish the job.
+   * In your own transaction, all items take effect when it commits, and their rows stay locked
+   * until then.
+   *
+   * @param items the input, which is read once
+   * @param command returns an item's command
+   * @param onOutcome receives each item with its outcome, after its commit and in the input's
+   *     sequence. Count these calls to show the progress
+   */
+  <I, T> void inBulk(
+      Iterable<? extends I> items,
+      BiFunction<BulkCommands, I, BulkCommand<T>> command,
+      BiConsumer<I, Outcome<T>> onOutcome);
 
   /**
    * Returns the API of the transactional outbox, which delivers events to other systems.

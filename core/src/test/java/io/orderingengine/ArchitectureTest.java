@@ -92,6 +92,10 @@ class ArchitectureTest {
       mayDependOn("payment", "value", "order");
 
   @ArchTest
+  static final ArchRule bulkPackageHasOnlyAllowedDependencies =
+      mayDependOn("bulk", "value", "user", "catalog", "coupon", "order", "payment");
+
+  @ArchTest
   static final ArchRule eventPackageHasOnlyAllowedDependencies =
       mayDependOn("event", "value", "user", "catalog", "coupon", "balance", "order");
 
@@ -118,6 +122,7 @@ class ArchitectureTest {
           "report",
           "spi",
           "audit",
+          "bulk",
           "monitoring");
 
   @ArchTest

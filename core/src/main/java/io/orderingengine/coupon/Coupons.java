@@ -13,7 +13,6 @@ import io.orderingengine.value.SearchText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,25 +57,6 @@ public interface Coupons {
    *     payments, balances and the catalog store notes through {@code withReason}
    */
   Outcome<IssuedCoupon> issue(CouponId couponId, UserId userId, String key);
-
-  /**
-   * Issues a coupon like {@link #issue(CouponId, UserId)}, but asynchronously. An invalid argument
-   * throws immediately; any later failure completes the stage exceptionally. Cancelling the stage's
-   * future, or a coroutine that awaits the stage, does not cancel the command. For the exception
-   * that a handler of the stage receives, see {@link io.orderingengine.order.Orders#checkoutAsync}.
-   *
-   * @throws UnsupportedOperationException if the calling thread has an open transaction that the
-   *     store is configured to join
-   */
-  CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId);
-
-  /**
-   * Issues a coupon like {@link #issueAsync(CouponId, UserId)}, with an idempotency key.
-   *
-   * @param key identifies the request, so that a retry takes effect once. It is not a note; orders,
-   *     payments, balances and the catalog store notes through {@code withReason}
-   */
-  CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId, String key);
 
   // Finding campaigns
 

@@ -39,7 +39,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -80,18 +79,7 @@ public final class EngineCoupons implements Coupons {
     return gateway.run(issueCommand(couponId, userId), Require.key(key));
   }
 
-  @Override
-  public CompletionStage<Outcome<IssuedCoupon>> issueAsync(CouponId couponId, UserId userId) {
-    return gateway.submit(issueCommand(couponId, userId));
-  }
-
-  @Override
-  public CompletionStage<Outcome<IssuedCoupon>> issueAsync(
-      CouponId couponId, UserId userId, String key) {
-    return gateway.submit(issueCommand(couponId, userId), Require.key(key));
-  }
-
-  private static IssueCoupon issueCommand(CouponId couponId, UserId userId) {
+  static IssueCoupon issueCommand(CouponId couponId, UserId userId) {
     Require.present("couponId", couponId);
     return new IssueCoupon(couponId, Require.present("userId", userId));
   }

@@ -42,7 +42,7 @@ public final class EngineUsers implements Users {
     return gateway.run(command(user), Require.key(key));
   }
 
-  private static RegisterUser command(NewUser user) {
+  static RegisterUser command(NewUser user) {
     return new RegisterUser(Require.present("user", user));
   }
 

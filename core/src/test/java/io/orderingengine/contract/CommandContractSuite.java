@@ -168,6 +168,22 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Bulk extends BulkContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class StockFeeds extends StockFeedContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class Holds extends HoldsContract {
     @Override
     protected StoreFixture newFixture() {

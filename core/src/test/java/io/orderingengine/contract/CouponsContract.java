@@ -22,7 +22,6 @@ import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.ExternalIdTaken;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
@@ -249,19 +248,5 @@ public abstract class CouponsContract extends StoreContract {
     CouponId unknown = CouponId.of(Long.MAX_VALUE);
     assertRejected(() -> engine.coupons().rename(unknown, "?"), new CouponNotFound(unknown));
     assertBadArgument(() -> engine.coupons().rename(coupon, ""), "name", "''");
-  }
-
-  @Test
-  void issuingCanRunAsynchronously() {
-    CouponId coupon = coupon(1, 5);
-    UserId user = user(0);
-    IssuedCoupon issued =
-        engine.coupons().issueAsync(coupon, user).toCompletableFuture().join().orElseThrow();
-    assertThat(engine.coupons().findIssued(issued.id())).contains(issued);
-    UserId other = user(0);
-    IssuedCoupon keyed =
-        engine.coupons().issueAsync(coupon, other, "k").toCompletableFuture().join().orElseThrow();
-    assertThat(engine.coupons().issueAsync(coupon, other, "k").toCompletableFuture().join())
-        .isEqualTo(Outcome.accepted(keyed));
   }
 }

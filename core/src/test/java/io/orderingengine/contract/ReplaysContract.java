@@ -76,12 +76,9 @@ public abstract class ReplaysContract extends StoreContract {
   void repeatedCouponCommandsAreMarkedAsReplayed() {
     Coupons coupons = engine.coupons();
     CouponId one = coupon(1, 5);
-    CouponId other = coupon(1, 5);
     assertOnlySecondCallIsReplayed(() -> coupons.create(NewCoupon.of(TEN, 1), "k"));
     assertOnlySecondCallIsReplayed(() -> coupons.addQuantity(one, 1, "k"));
     assertOnlySecondCallIsReplayed(() -> coupons.issue(one, ada, "k"));
-    assertOnlySecondCallIsReplayed(
-        () -> coupons.issueAsync(other, ada, "async").toCompletableFuture().join());
   }
 
   @Test

@@ -228,19 +228,18 @@ final class InMemoryQueries implements StoreQueries, HeapData {
    * Runs the default implementation under one read lock, so that all its queries see the same data.
    */
   @Override
-  public @Nullable StockRows stock(long optionId) {
-    return isolation.<@Nullable StockRows>read(
-        () -> new InMemoryQueries(tables, Supplier::get).stockByScan(optionId));
+  public List<StockRows> stock(RowIds optionIds) {
+    return isolation.read(() -> new InMemoryQueries(tables, Supplier::get).stockByScan(optionIds));
   }
 
-  private @Nullable StockRows stockByScan(long optionId) {
-    return StoreQueries.super.stock(optionId);
+  private List<StockRows> stockByScan(RowIds optionIds) {
+    return StoreQueries.super.stock(optionIds);
   }
 
   @Override
-  public @Nullable StockMovements stockSince(long optionId, Instant since) {
-    return isolation.<@Nullable StockMovements>read(
-        () -> new InMemoryQueries(tables, Supplier::get).stockSinceByScan(optionId, since));
+  public List<StockMovements> stockSince(RowIds optionIds, Instant since) {
+    return isolation.read(
+        () -> new InMemoryQueries(tables, Supplier::get).stockSinceByScan(optionIds, since));
   }
 
   @Override
@@ -278,8 +277,8 @@ final class InMemoryQueries implements StoreQueries, HeapData {
     return orders.stream().filter(rows -> waiting.indexOf(rows.order().id()) < 0).toList();
   }
 
-  private @Nullable StockMovements stockSinceByScan(long optionId, Instant since) {
-    return StoreQueries.super.stockSince(optionId, since);
+  private List<StockMovements> stockSinceByScan(RowIds optionIds, Instant since) {
+    return StoreQueries.super.stockSince(optionIds, since);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.Outcome;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -91,30 +92,40 @@ public final class JoinedExecution extends DirectExecution {
         rows.refreshUniqueKeys();
       }
       Decision<T> decision = call.decide(context.decision(call, rows, context.now()));
-      if (decision.changes().isEmpty() ? isConfirmed(decision, rows) : commit(decision, rows)) {
+      if (areConfirmed(unguarded(call, decision), rows)
+          && (decision.changes().isEmpty() || commit(decision, rows))) {
         return decision;
       }
     }
   }
 
+  private static List<Decision<?>> unguarded(CommandCall<?> call, Decision<?> decision) {
+    if (call.command() instanceof CommandBatch<?> batch) {
+      return batch.unguardedDecisions();
+    }
+    return decision.changes().isEmpty() ? List.of(decision) : List.of();
+  }
+
   /**
-   * Returns whether a decision that writes nothing is still valid for the latest rows.
+   * Returns whether the decisions that write nothing are still valid for the latest rows.
    *
    * <p>Unique keys that were not found are reread with a lock only if the snapshot may be stale.
    * That is enough to detect a duplicate command that was committed after the snapshot. Such a
    * duplicate also changes an existing row, which reveals that the snapshot is stale.
    */
-  private boolean isConfirmed(Decision<?> decision, RefreshableRows rows) {
-    if (decision instanceof Decision.Undecided && !readsLatest) {
+  private boolean areConfirmed(List<Decision<?>> decisions, RefreshableRows rows) {
+    if (decisions.isEmpty() || (decisions.get(0) instanceof Decision.Undecided && !readsLatest)) {
       return true;
     }
     if (rows.refreshKnown() || (snapshot.mayBeStale() && rows.refreshUniqueKeys())) {
       return false;
     }
-    if (decision instanceof Decision.Reject<?> rejection
-        && rejection.unusedKey() != null
-        && !rows.hasLockedRows()) {
-      context.store().requireUnused(rejection.unusedKey());
+    for (Decision<?> decision : decisions) {
+      if (decision instanceof Decision.Reject<?> rejection
+          && rejection.unusedKey() != null
+          && !rows.hasLockedRows()) {
+        context.store().requireUnused(rejection.unusedKey());
+      }
     }
     return true;
   }

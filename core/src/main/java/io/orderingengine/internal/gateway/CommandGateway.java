@@ -24,7 +24,6 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -121,14 +120,6 @@ public final class CommandGateway {
               + " store, and in each ForwardingStore that wraps it");
     }
     return run(command);
-  }
-
-  public <T> CompletionStage<Outcome<T>> submit(Command<T> command) {
-    return beginAsync(command.kind()).submit(command);
-  }
-
-  public <T> CompletionStage<Outcome<T>> submit(IdempotentCommand<T> command, String key) {
-    return submit(new KeyedCommand<>(command, key));
   }
 
   /** Starts to measure an async call. */

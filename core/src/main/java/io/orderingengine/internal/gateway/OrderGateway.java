@@ -1,5 +1,6 @@
 package io.orderingengine.internal.gateway;
 
+import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.CommandLookup;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.NotFoundCommand;
@@ -8,20 +9,25 @@ import io.orderingengine.internal.command.order.OrderCommand;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.command.order.PaymentOperations;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.RepaymentRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,13 +116,38 @@ public record OrderGateway(
     return queries -> {
       LoadedOrder known =
           gateway.lookUp(orderId.value(), operation.selection(), operation.parts(), queries);
-      if (known == null || !finder.isVisible(known.rows())) {
-        return notFound(operation, new OrderNotFound(orderId), key);
-      }
-
-      var command = new OrderCommand<>(PrefetchedOrder.of(known), operation, scope(), options);
-      return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
+      return command(orderId, known, operation, key);
     };
+  }
+
+  private <T> Command<T> command(
+      OrderId orderId,
+      @Nullable LoadedOrder known,
+      OrderOperation<T> operation,
+      @Nullable String key) {
+    if (known == null || !finder.isVisible(known.rows())) {
+      return notFound(operation, new OrderNotFound(orderId), key);
+    }
+    var command = new OrderCommand<>(PrefetchedOrder.of(known), operation, scope(), options);
+    return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
+  }
+
+  /** Returns the item of a bulk job, all of whose operations must select the same parts. */
+  public <T> BulkItem<?, T> inBulk(OrderId orderId, OrderOperation<T> operation) {
+    return new BulkItem<Change<T>, T>(
+        this::commands, new Change<>(Require.present("orderId", orderId), operation));
+  }
+
+  private record Change<T>(OrderId orderId, OrderOperation<T> operation) {}
+
+  private <T> List<Command<T>> commands(List<Change<T>> changes, StoreQueries queries) {
+    RowIds ids = RowIds.of(changes, change -> change.orderId.value());
+    Map<Long, LoadedOrder> orders =
+        OrderLoader.load(ids, changes.get(0).operation.selection(), queries).stream()
+            .collect(Collectors.toMap(LoadedOrder::id, order -> order));
+    return changes.stream()
+        .map(each -> command(each.orderId, orders.get(each.orderId.value()), each.operation, null))
+        .toList();
   }
 
   /** Returns the scope of the caller's idempotency keys: the user id, or 0 for the shop. */

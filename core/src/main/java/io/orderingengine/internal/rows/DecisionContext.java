@@ -227,6 +227,11 @@ public final class DecisionContext implements Rows {
     return next;
   }
 
+  /** Returns the context of another command in the same commit, which sees the given rows. */
+  public DecisionContext forAnotherCommand(Rows seen) {
+    return new DecisionContext(seen, new LaterReads(), clockTime, ids, countsSales);
+  }
+
   /** Returns the changes collected so far. */
   public Changes changes() {
     return changes.build();

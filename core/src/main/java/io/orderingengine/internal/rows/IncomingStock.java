@@ -8,8 +8,10 @@ import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +69,20 @@ public final class IncomingStock {
 
   /** Returns the option's row, if any. The result holds until the count version changes. */
   public static List<IncomingStockRow> rowOf(ProductOptionRow option, StoreQueries queries) {
-    return option.countVersion() == null ? List.of() : find(RowIds.of(option.id()), queries);
+    return List.copyOf(rowsOf(List.of(option), queries).values());
+  }
+
+  /** Like {@link #rowOf} for several options, by their ids. */
+  public static Map<Long, IncomingStockRow> rowsOf(
+      List<ProductOptionRow> options, StoreQueries queries) {
+    RowIds ids =
+        RowIds.of(
+            options.stream().filter(option -> option.countVersion() != null).toList(),
+            ProductOptionRow::id);
+    return ids.isEmpty()
+        ? Map.of()
+        : find(ids, queries).stream()
+            .collect(Collectors.toMap(IncomingStockRow::productDetailId, row -> row));
   }
 
   /** Returns the rows of those options that have one. */
@@ -132,7 +147,7 @@ public final class IncomingStock {
       long version = Objects.requireNonNull(option.countVersion());
       List<Object> name = List.of(StockRows.class, option.id(), version);
       Function<StoreQueries, StockRows> query =
-          queries -> Objects.requireNonNull(queries.stock(option.id()));
+          queries -> queries.stock(RowIds.of(option.id())).get(0);
       StockRows rows = stock.context().later().lookUp(name, query);
       if (rows == null) {
         return null;

@@ -3,6 +3,7 @@ package io.orderingengine.internal.rows;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Rows;
+import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import java.util.HashMap;
@@ -12,12 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A view of rows that includes the uncommitted changes of earlier commands in the same commit.
  * Inserted rows can be found only by unique key, because no other command can have their ids yet.
- * Not thread-safe.
+ * Settings are the exception, because their ids are constants. Not thread-safe.
  */
 public final class UncommittedRowOverlay implements Rows {
   private final Rows read;
   private final Changes.Builder merged = Changes.builder();
   private final Map<UniqueKey<?>, Object> byNewKey = new HashMap<>();
+  private final Map<Long, SettingRow> newSettings = new HashMap<>(0);
 
   public UncommittedRowOverlay(Rows read) {
     this.read = read;
@@ -31,6 +33,7 @@ public final class UncommittedRowOverlay implements Rows {
   public void apply(Changes changes) {
     merged.add(changes);
     changes.inserted().forEach(table -> add(table, changes));
+    changes.inserts(Table.SETTINGS).forEach(setting -> newSettings.put(setting.id(), setting));
     changes.updated().forEach(table -> addReplacedKeys(table, changes));
   }
 
@@ -54,6 +57,9 @@ public final class UncommittedRowOverlay implements Rows {
 
   @Override
   public <R extends Row> @Nullable R find(Table<R> table, long id) {
+    if (table == Table.SETTINGS && newSettings.containsKey(id)) {
+      return table.rowType().cast(newSettings.get(id));
+    }
     R updated = merged.updated(table, id);
     return updated == null ? read.find(table, id) : updated;
   }

@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.coupon.CouponId;
-import io.orderingengine.coupon.CouponNotFound;
-import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.jdbi.fixture.Waits;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.Order;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.user.UserId;
+import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Clock;
@@ -40,7 +41,7 @@ class CommandQueueOverloadTest {
   private static final int MAX_WAITING = 100_000;
   private static final int TIMEOUT_SECONDS = 120;
   private static final UserId UNKNOWN_USER = UserId.of(Long.MAX_VALUE);
-  private static final CouponId UNKNOWN_COUPON = CouponId.of(Long.MAX_VALUE);
+  private static final Checkout CART = Checkout.by(UNKNOWN_USER).item(ProductOptionId.of(1), 1);
 
   /**
    * A clock that blocks until it is released, so that the first command occupies the commit thread.
@@ -100,20 +101,19 @@ class CommandQueueOverloadTest {
     return held;
   }
 
-  private static List<CompletableFuture<Outcome<IssuedCoupon>>> flood(
-      OrderingEngine engine, int calls) {
-    List<CompletableFuture<Outcome<IssuedCoupon>>> stages = new ArrayList<>(calls);
+  private static List<CompletableFuture<Outcome<Order>>> flood(OrderingEngine engine, int calls) {
+    List<CompletableFuture<Outcome<Order>>> stages = new ArrayList<>(calls);
     for (int i = 0; i < calls; i++) {
-      stages.add(engine.coupons().issueAsync(UNKNOWN_COUPON, UNKNOWN_USER).toCompletableFuture());
+      stages.add(engine.orders().checkoutAsync(CART).toCompletableFuture());
     }
     return stages;
   }
 
-  private static void assertAllRejected(List<CompletableFuture<Outcome<IssuedCoupon>>> stages)
+  private static void assertAllRejected(List<CompletableFuture<Outcome<Order>>> stages)
       throws Exception {
-    Outcome<IssuedCoupon> rejected = Outcome.rejected(new CouponNotFound(UNKNOWN_COUPON));
-    Set<Outcome<IssuedCoupon>> outcomes = new HashSet<>();
-    for (CompletableFuture<Outcome<IssuedCoupon>> stage : stages) {
+    Outcome<Order> rejected = Outcome.rejected(new UserNotFound(UNKNOWN_USER));
+    Set<Outcome<Order>> outcomes = new HashSet<>();
+    for (CompletableFuture<Outcome<Order>> stage : stages) {
       outcomes.add(stage.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
     assertThat(outcomes).containsExactly(rejected);
@@ -124,7 +124,7 @@ class CommandQueueOverloadTest {
   void longQueueDoesNotOverflowStack() throws Exception {
     OrderingEngine engine = engine(Grouping.of(1, 1), Runnable::run);
     CompletableFuture<Outcome<?>> first = blockCommitThread(engine);
-    List<CompletableFuture<Outcome<IssuedCoupon>>> stages = flood(engine, 20_000);
+    List<CompletableFuture<Outcome<Order>>> stages = flood(engine, 20_000);
     clock.released.countDown();
     assertThat(first.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isAccepted()).isFalse();
     assertAllRejected(stages);
@@ -136,12 +136,12 @@ class CommandQueueOverloadTest {
   void fullQueueRejectsOnlyCommandsOfItsClass() throws Exception {
     OrderingEngine engine = engine(Grouping.of(1, 1_000), ForkJoinPool.commonPool());
     CompletableFuture<Outcome<?>> first = blockCommitThread(engine);
-    List<CompletableFuture<Outcome<IssuedCoupon>>> stages = flood(engine, MAX_WAITING);
-    assertThat(engine.coupons().issueAsync(UNKNOWN_COUPON, UNKNOWN_USER))
+    List<CompletableFuture<Outcome<Order>>> stages = flood(engine, MAX_WAITING);
+    assertThat(engine.orders().checkoutAsync(CART))
         .failsWithin(Duration.ofSeconds(TIMEOUT_SECONDS))
         .withThrowableThat()
         .withCauseInstanceOf(StoreUnavailableException.class);
-    assertThatThrownBy(() -> engine.coupons().issue(UNKNOWN_COUPON, UNKNOWN_USER))
+    assertThatThrownBy(() -> engine.orders().checkout(CART))
         .isInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("already waiting");
     var other = new FutureTask<>(() -> engine.balances().topUp(UNKNOWN_USER, Money.of(1)));

@@ -4,10 +4,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.TestMaintenance;
-import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.spi.Grouping;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.UserId;
@@ -64,8 +65,8 @@ class ContextClassLoaderTest {
       thread.setContextClassLoader(before);
       observed.clear();
       engine
-          .coupons()
-          .issueAsync(CouponId.of(1), UserId.of(1))
+          .orders()
+          .checkoutAsync(Checkout.by(UserId.of(1)).item(ProductOptionId.of(1), 1))
           .toCompletableFuture()
           .get(120, SECONDS);
     }

@@ -9,6 +9,7 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.StockLine;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.NewCoupon;
@@ -200,6 +201,10 @@ class EveryCommandMonitoredTest {
       Object[] arguments = Stream.of(method.getParameterTypes()).map(this::argument).toArray();
       if (method.getName().equals("transfer")) {
         arguments[1] = shop.user("Bob", 0).id();
+      }
+      if (method.getName().equals("setStockLevels")) {
+        shop.engine().catalog().changeOptionExternalId(mug.id(), "MUG").orElseThrow();
+        arguments[0] = List.of(StockLine.of("MUG", 5, 1));
       }
       return arguments;
     }

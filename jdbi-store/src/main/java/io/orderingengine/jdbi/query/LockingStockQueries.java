@@ -1,6 +1,9 @@
 package io.orderingengine.jdbi.query;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.orderingengine.jdbi.database.StoreTables;
+import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StockMovements;
@@ -8,64 +11,83 @@ import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an option's latest stock in an application's transaction, whose snapshot may be old. A
+ * Reads the latest stock of options in an application's transaction, whose snapshot may be old. A
  * locking read of the sums can hold all unshipped orders of the shop. So this class locks only the
- * option, which stops its sales, and then adds up its orders on another connection.
+ * options, which stops their sales, and then adds up their orders on another connection.
  */
 record LockingStockQueries(
     QueryRunner connections, StoreTables tables, StockQueries locking, StoreQueries rows) {
-  @Nullable StockRows stock(long optionId) {
-    ProductOptionRow option = rows.find(Table.PRODUCT_OPTIONS, optionId);
-    if (option == null) {
-      return null;
-    }
+  List<StockRows> stock(RowIds ids) {
+    List<ProductOptionRow> options = rows.find(Table.PRODUCT_OPTIONS, ids);
+    RowIds locked = RowIds.of(options, ProductOptionRow::id);
     return connections
-        .readOutside(
-            outside -> {
-              StockRows committed = on(outside).stock(optionId);
-              return new StockRows(option, committed == null ? 0 : committed.reserved());
-            })
-        .orElseGet(() -> Objects.requireNonNull(locking.stock(optionId)));
+        .readOutside(outside -> on(outside).stock(locked))
+        .map(committed -> withReserved(options, committed))
+        .orElseGet(() -> locking.stock(locked));
   }
 
-  @Nullable StockMovements since(long optionId, Instant since) {
-    ProductOptionRow option = rows.find(Table.PRODUCT_OPTIONS, optionId);
-    if (option == null) {
-      return null;
-    }
-    return connections
-        .readOutside(outside -> Optional.ofNullable(on(outside).since(optionId, since)))
-        .map(committed -> withOwnChanges(option, since, committed.orElse(null)))
-        .orElseGet(() -> Objects.requireNonNull(locking.since(optionId, since)));
+  private static List<StockRows> withReserved(
+      List<ProductOptionRow> options, List<StockRows> committed) {
+    Map<Long, Long> reserved =
+        committed.stream().collect(toMap(each -> each.option().id(), StockRows::reserved));
+    return options.stream()
+        .map(option -> new StockRows(option, reserved.getOrDefault(option.id(), 0L)))
+        .toList();
   }
 
-  /** Only this transaction can have changed the locked option, and may have added adjustments. */
-  private StockMovements withOwnChanges(
-      ProductOptionRow option, Instant since, @Nullable StockMovements committed) {
-    if (committed == null) {
-      return locking.withAdjustments(new StockRows(option, 0), 0, since);
+  List<StockMovements> since(RowIds ids, Instant since) {
+    List<ProductOptionRow> options = rows.find(Table.PRODUCT_OPTIONS, ids);
+    RowIds locked = RowIds.of(options, ProductOptionRow::id);
+    return connections
+        .readOutside(outside -> on(outside).since(locked, since))
+        .map(committed -> withOwnChanges(options, since, committed))
+        .orElseGet(() -> locking.since(locked, since));
+  }
+
+  /** Only this transaction can have changed a locked option, and may have added adjustments. */
+  private List<StockMovements> withOwnChanges(
+      List<ProductOptionRow> options, Instant since, List<StockMovements> committed) {
+    Map<Long, StockMovements> byId = new HashMap<>();
+    committed.forEach(each -> byId.put(each.stock().option().id(), each));
+    Set<ProductOptionRow> changed = new HashSet<>(options);
+    committed.forEach(each -> changed.remove(each.stock().option()));
+    for (StockMovements own :
+        locking.adjustmentsSince(RowIds.of(changed, ProductOptionRow::id), since)) {
+      ProductOptionRow option = own.stock().option();
+      StockMovements ofOrders = byId.getOrDefault(option.id(), own);
+      byId.put(
+          option.id(),
+          new StockMovements(
+              new StockRows(option, ofOrders.stock().reserved()),
+              ofOrders.shipped(),
+              own.adjusted(),
+              own.writtenOff(),
+              own.delivered()));
     }
-    return option.equals(committed.stock().option())
-        ? committed
-        : locking.withAdjustments(
-            new StockRows(option, committed.stock().reserved()), committed.shipped(), since);
+    return List.copyOf(byId.values());
   }
 
   /**
-   * Returns whether none of the options has a row of incoming units. A locking read would lock the
-   * gap, and two transactions that then insert their rows would deadlock.
+   * Returns the ids of the options' rows of incoming units, or nothing without another connection.
+   * A locking read of a missing row would lock the gap, and two transactions that then insert their
+   * rows would deadlock.
    */
-  boolean lackIncoming(RowIds options) {
-    Function<QueryRunner, Boolean> isAbsent =
+  Optional<RowIds> incomingRows(RowIds options) {
+    Function<QueryRunner, RowIds> find =
         runner ->
-            new SqlStoreQueries(runner, tables).findByKeys(Table.INCOMING_STOCK, options).isEmpty();
-    return isAbsent.apply(connections) && connections.readOutside(isAbsent).orElse(false);
+            RowIds.of(
+                new SqlStoreQueries(runner, tables).findByKeys(Table.INCOMING_STOCK, options),
+                IncomingStockRow::id);
+    return connections.readOutside(find).map(committed -> committed.and(find.apply(connections)));
   }
 
   private StockQueries on(QueryRunner outside) {

@@ -61,11 +61,16 @@ record RowSelection(String where, List<String> order, List<Object> arguments) {
    * SQL texts.
    */
   static String idIn(RowIds ids, List<Object> arguments) {
+    return in("t.id", ids, arguments);
+  }
+
+  /** Like {@link #idIn}, for any column. */
+  static String in(String column, RowIds ids, List<Object> arguments) {
     int marks = Integer.highestOneBit(2 * ids.size() - 1);
     for (int i = 0; i < marks; i++) {
       arguments.add(ids.get(Math.min(i, ids.size() - 1)));
     }
-    return "t.id IN (?" + ", ?".repeat(marks - 1) + ")";
+    return column + " IN (?" + ", ?".repeat(marks - 1) + ")";
   }
 
   static RowSelection chunk(long afterId, int limit) {

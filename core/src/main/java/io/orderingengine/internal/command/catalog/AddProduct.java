@@ -13,12 +13,15 @@ import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds a product with its options. */
@@ -80,5 +83,11 @@ public record AddProduct(NewProduct product) implements IdempotentCommand<Produc
   @Override
   public Product read(StoreQueries queries, long resultId, Instant now) {
     return RowConverter.product(requireVisible(queries.product(resultId)));
+  }
+
+  @Override
+  public Map<Long, Product> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
+    return queries.productsById(resultIds).stream()
+        .collect(Collectors.toMap(rows -> rows.product().id(), RowConverter::product));
   }
 }

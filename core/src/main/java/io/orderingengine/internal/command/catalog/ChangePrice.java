@@ -17,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record ChangePrice(ProductOptionId id, Money price, @Nullable Money expected)
     implements ProductOptionCommand {
+  public static final String KIND = "change-price";
+
   @Override
   public String kind() {
-    return "change-price";
+    return KIND;
   }
 
   @Override

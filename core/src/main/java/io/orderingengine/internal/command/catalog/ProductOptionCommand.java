@@ -9,10 +9,13 @@ import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** A command that changes an option, and is rejected if the option does not exist. */
 interface ProductOptionCommand extends ReadBackCommand<ProductOption> {
@@ -36,6 +39,12 @@ interface ProductOptionCommand extends ReadBackCommand<ProductOption> {
   default ProductOption read(StoreQueries queries, long resultId, Instant now) {
     return RowConverter.productOption(
         requireVisible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
+  }
+
+  @Override
+  default Map<Long, ProductOption> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
+    return queries.find(Table.PRODUCT_OPTIONS, resultIds).stream()
+        .collect(Collectors.toMap(ProductOptionRow::id, RowConverter::productOption));
   }
 
   /** Updates the option, emits an event and accepts the command. */

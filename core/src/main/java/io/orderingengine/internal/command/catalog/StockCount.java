@@ -1,14 +1,10 @@
 package io.orderingengine.internal.command.catalog;
 
+import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.spi.Keyset;
-import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StockMovements;
-import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.value.PageRequest;
-import io.orderingengine.value.Position;
+import io.orderingengine.support.Require;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,29 +20,23 @@ public record StockCount(
     @Nullable Long incoming,
     @Nullable Instant countedAt,
     @Nullable String reason) {
+  /** Checks the figures of a count; {@code name} is the argument that holds the units on hand. */
+  public static void requireFigures(String name, long onHand, @Nullable Long incoming) {
+    Require.within(0, NewProductOption.MAX_STOCK, name, onHand);
+    if (incoming != null) {
+      Require.within(0, NewProductOption.MAX_STOCK, "incoming", incoming);
+      Require.within(0, NewProductOption.MAX_STOCK, "onHand + incoming", onHand + incoming);
+    }
+  }
+
   /**
    * Returns the incoming units less the deliveries that were booked since the count, or null if the
-   * count states none. Reads the history, because {@link StockMovements#adjusted} is net of losses.
+   * count states none.
    */
-  @Nullable Long stillIncoming(Instant since, StoreQueries queries) {
+  @Nullable Long stillIncoming(StockMovements movements) {
     if (incoming == null || countedAt == null) {
       return incoming;
     }
-    long units = incoming;
-    var after = new Position(since, Long.MAX_VALUE);
-    while (units > 0) {
-      var page = new Keyset(/* newestFirst= */ false, after, PageRequest.MAX_SIZE);
-      List<StockAdjustmentRow> rows = queries.stockAdjustments(id.value(), page);
-      for (StockAdjustmentRow row : rows) {
-        if (row.orderId() == null && row.shelfUnits() != null) {
-          units -= Math.max(0, row.shelfUnits());
-        }
-        after = new Position(row.createdAt(), row.id());
-      }
-      if (rows.size() < page.limit()) {
-        break;
-      }
-    }
-    return Math.max(0, units);
+    return Math.max(0, incoming - movements.delivered());
   }
 }

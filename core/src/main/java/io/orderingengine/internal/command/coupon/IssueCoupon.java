@@ -22,6 +22,9 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.user.UserNotFound;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Issues a coupon to a user. Each user can hold a coupon only once. */
 public record IssueCoupon(CouponId couponId, UserId userId)
@@ -112,8 +115,21 @@ public record IssueCoupon(CouponId couponId, UserId userId)
 
   @Override
   public IssuedCoupon read(StoreQueries queries, long resultId, Instant now) {
-    IssuedCouponRow issued = requireVisible(queries.find(Table.ISSUED_COUPONS, resultId));
-    return RowConverter.issuedCoupon(
-        issued, requireVisible(queries.find(Table.COUPONS, issued.couponId())), now);
+    return requireVisible(readAll(queries, RowIds.of(resultId), now).get(resultId));
+  }
+
+  @Override
+  public Map<Long, IssuedCoupon> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
+    List<IssuedCouponRow> issued = queries.find(Table.ISSUED_COUPONS, resultIds);
+    Map<Long, CouponRow> coupons =
+        queries.find(Table.COUPONS, RowIds.of(issued, IssuedCouponRow::couponId)).stream()
+            .collect(Collectors.toMap(CouponRow::id, coupon -> coupon));
+    return issued.stream()
+        .collect(
+            Collectors.toMap(
+                IssuedCouponRow::id,
+                row ->
+                    RowConverter.issuedCoupon(
+                        row, requireVisible(coupons.get(row.couponId())), now)));
   }
 }

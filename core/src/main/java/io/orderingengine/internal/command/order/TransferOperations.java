@@ -10,6 +10,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.Transfer;
+import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
@@ -22,9 +23,16 @@ public final class TransferOperations {
   private TransferOperations() {}
 
   public static OrderOperation<Order> record(String reference, Money amount) {
+    String first = Transfer.paymentIdOf(reference);
     return PaymentOperations.recording(
-        Transfer.paymentIdOf(reference),
+        List.of(first, reference),
         update -> {
+          // A stored statement can have its lines as provider payments, under their bare ids.
+          OutsidePaymentRow bare = update.context().find(Table.OUTSIDE_PAYMENTS.key(reference));
+          if (bare != null && update.context().find(Table.OUTSIDE_PAYMENTS.key(first)) == null) {
+            return Decision.reject(
+                new PaymentOfAnotherOrder(reference, OrderId.of(bare.orderId())));
+          }
           String id = paymentId(reference, amount, update);
           if (id == null) {
             return Decision.needsRows();

@@ -10,6 +10,7 @@ import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -18,7 +19,9 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.ExternalIdTaken;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Registers a user and opens a balance with the same id. */
 public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
@@ -98,5 +101,11 @@ public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
   @Override
   public User read(StoreQueries queries, long resultId, Instant now) {
     return RowConverter.user(requireVisible(queries.find(Table.USERS, resultId)));
+  }
+
+  @Override
+  public Map<Long, User> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
+    return queries.find(Table.USERS, resultIds).stream()
+        .collect(Collectors.toMap(UserRow::id, RowConverter::user));
   }
 }

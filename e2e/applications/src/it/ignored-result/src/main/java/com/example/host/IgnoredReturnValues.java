@@ -2,7 +2,6 @@ package com.example.host;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.user.UserId;
@@ -18,7 +17,7 @@ final class IgnoredReturnValues {
     Checkout cart = Checkout.by(ada);
     cart.item(mug, 1);
     cart.tax(TaxRates.percentAdded(19));
-    engine.coupons().issueAsync(CouponId.of(1), ada);
+    engine.orders().checkoutAsync(cart);
     engine.orders().checkout(cart).orElseThrow();
   }
 }
