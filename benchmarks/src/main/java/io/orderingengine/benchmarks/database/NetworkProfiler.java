@@ -22,6 +22,11 @@ public final class NetworkProfiler implements InternalProfiler {
     before = LatencyProxy.Usage.read();
   }
 
+  /** Returns the round trips through the simulated network since this JVM has started. */
+  public static long roundTrips() {
+    return LatencyProxy.Usage.read().requests();
+  }
+
   public static void stop() {
     after = LatencyProxy.Usage.read();
   }
