@@ -88,22 +88,29 @@ final class BankStatementPageTest {
 
   // tag::bank[]
   void importStatement(List<BankLine> lines) {
+    engine.inBulk(
+        lines.stream().filter(line -> line.amount().isPositive()).toList(),
+        (bulk, line) -> bulk.recordTransfer(orderOf(line.reference()), line.id(), line.amount()),
+        (line, outcome) -> {
+          if (!outcome.isAccepted() && !isRecorded(line)) {
+            askStaff(line, outcome.rejection().orElseThrow().message());
+          }
+        });
     for (BankLine line : lines) {
       try {
         if (!line.amount().isPositive()) {
           reverse(line);
-        } else if (!isRecorded(line)) {
-          payments
-              .recordTransfer(orderOf(line.reference()), line.id(), line.amount())
-              .orElseThrow();
         }
       } catch (RejectedException | IllegalArgumentException problem) {
-        askStaff(line, problem); // and continue with the next line
+        askStaff(line, problem.getMessage()); // and continue with the next line
       }
     }
   }
 
   boolean isRecorded(BankLine line) {
+    if (line.id().isBlank()) {
+      return false;
+    }
     Optional<Money> recorded = payments.findTransfer(line.id()).map(Transfer::recorded);
     return recorded.equals(Optional.of(line.amount()))
         || orders.findByPaymentReference(line.id()).isPresent(); // as a provider's payment
@@ -146,8 +153,8 @@ final class BankStatementPageTest {
 
   // end::lateTransfer[]
 
-  private void askStaff(BankLine line, RuntimeException problem) {
-    assertThat(problem.getMessage()).isNotBlank();
+  private void askStaff(BankLine line, String problem) {
+    assertThat(problem).isNotBlank();
     forStaff.add(line.id());
   }
 
@@ -286,7 +293,7 @@ final class BankStatementPageTest {
 
     assertThat(forStaff)
         .containsExactly(
-            "text", "empty", "long", "unknown order", "zero", "", "unknown original", "outgoing");
+            "text", "empty", "long", "unknown order", "", "zero", "unknown original", "outgoing");
     assertThat(find(order).state()).isEqualTo(AWAITING_SHIPMENT);
     assertThat(refunds()).isEmpty();
   }

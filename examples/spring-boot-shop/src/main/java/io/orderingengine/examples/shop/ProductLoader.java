@@ -11,11 +11,15 @@ import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.RejectedException;
 import jakarta.annotation.PostConstruct;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,27 +33,57 @@ import org.springframework.stereotype.Component;
 final class ProductLoader {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProductLoader.class);
 
+  private final OrderingEngine engine;
   private final Catalog catalog;
   private final Map<String, NewProduct> products;
   private final Set<ProductOptionId> loaded = new HashSet<>();
 
   ProductLoader(OrderingEngine engine, ShopSettings settings) {
+    this.engine = engine;
     catalog = engine.catalog();
     products = ProductList.of(settings);
   }
 
   @PostConstruct
   void load() {
-    products.forEach(
-        (id, listed) -> {
-          try {
-            load(id, listed);
-          } catch (RejectedException e) {
-            throw ProductList.mistake(id, listed.name(), e);
-          }
-        });
-    if (!products.isEmpty()) {
-      Page.stream(PageRequest.oldestFirst(100), catalog::page).forEach(this::warnOfUnlisted);
+    if (products.isEmpty()) {
+      return;
+    }
+    Map<String, Product> byId = new HashMap<>();
+    Set<String> storedSkus = new HashSet<>();
+    for (Product product : stored().toList()) {
+      byId.put(product.externalId(), product);
+      product.options().forEach(option -> storedSkus.add(option.externalId()));
+    }
+    List<String> missing = new ArrayList<>();
+    for (String id : products.keySet()) {
+      namingMistakes(
+          id,
+          listed ->
+              Optional.ofNullable(byId.get(id))
+                  .or(() -> correctId(id, skus(listed).filter(storedSkus::contains)))
+                  .ifPresentOrElse(product -> update(id, listed, product), () -> missing.add(id)));
+    }
+    engine.inBulk(
+        missing,
+        (bulk, id) -> bulk.addProduct(listed(id), "product-" + id),
+        (id, outcome) -> namingMistakes(id, listed -> update(id, listed, outcome.orElseThrow())));
+    stored().forEach(this::warnOfUnlisted);
+  }
+
+  private Stream<Product> stored() {
+    return Page.stream(PageRequest.oldestFirst(1_000), catalog::page);
+  }
+
+  private NewProduct listed(String id) {
+    return Objects.requireNonNull(products.get(id));
+  }
+
+  private void namingMistakes(String id, Consumer<NewProduct> step) {
+    try {
+      step.accept(listed(id));
+    } catch (RejectedException e) {
+      throw ProductList.mistake(id, listed(id).name(), e);
     }
   }
 
@@ -65,12 +99,7 @@ final class ProductLoader {
     }
   }
 
-  private void load(String id, NewProduct listed) {
-    Product product =
-        catalog
-            .findByExternalId(id)
-            .or(() -> correctId(id, listed))
-            .orElseGet(() -> catalog.add(listed, "product-" + id).orElseThrow());
+  private void update(String id, NewProduct listed, Product product) {
     if (!product.name().equals(listed.name())) {
       catalog.rename(product.id(), listed.name()).orElseThrow();
     }
@@ -85,9 +114,8 @@ final class ProductLoader {
   }
 
   /** Finds a product by its SKUs, if the file no longer has that product's id. */
-  private Optional<Product> correctId(String id, NewProduct listed) {
-    return skus(listed)
-        .flatMap(sku -> catalog.findOptionByExternalId(sku).stream())
+  private Optional<Product> correctId(String id, Stream<String> skus) {
+    return skus.flatMap(sku -> catalog.findOptionByExternalId(sku).stream())
         .findFirst()
         .flatMap(option -> catalog.find(option.productId()))
         .filter(product -> !products.containsKey(product.externalId()))
