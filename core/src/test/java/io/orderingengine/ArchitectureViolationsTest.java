@@ -47,6 +47,7 @@ class ArchitectureViolationsTest {
       monitoringPackageHasOnlyAllowedDependencies monitoring ~.spi.OrderingStore.class
       orderPackageHasOnlyAllowedDependencies order ~.payment.Payments.class
       paymentPackageHasOnlyAllowedDependencies payment ~.spi.OrderingStore.class
+      bulkPackageHasOnlyAllowedDependencies bulk ~.spi.OrderingStore.class
       eventPackageHasOnlyAllowedDependencies event ~.spi.OrderingStore.class
       reportPackageHasOnlyAllowedDependencies report ~.spi.OrderingStore.class
       spiPackageHasOnlyAllowedDependencies spi ~.internal.second.Target.class
