@@ -6,6 +6,7 @@ import io.orderingengine.internal.command.order.CouponOperations;
 import io.orderingengine.internal.command.order.MetadataOperation;
 import io.orderingengine.internal.command.order.OrderOperation;
 import io.orderingengine.internal.gateway.CommandGateway;
+import io.orderingengine.internal.gateway.OrderFinder;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.history.CreditNotes;
 import io.orderingengine.internal.history.DetailsView;
@@ -100,7 +101,7 @@ abstract class AbstractOrders {
   }
 
   public final Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds) {
-    RowIds ids = idsOf(orderIds);
+    RowIds ids = OrderFinder.idsOf(orderIds);
     LongFunction<MetadataRows> found =
         gateway
             .reader()
@@ -152,7 +153,7 @@ abstract class AbstractOrders {
   }
 
   public final Map<OrderId, OrderDetails> details(Collection<OrderId> orderIds) {
-    RowIds ids = idsOf(orderIds);
+    RowIds ids = OrderFinder.idsOf(orderIds);
     DetailsView view =
         calls.finder().caller() == null ? DetailsView.FOR_SHOP : DetailsView.FOR_CUSTOMER;
     Map<OrderId, OrderDetails> found = new HashMap<>();
@@ -207,7 +208,7 @@ abstract class AbstractOrders {
 
   /** Reads the rates first, so that a shop without rates needs only one small query. */
   public final Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
-    RowIds ids = idsOf(orderIds);
+    RowIds ids = OrderFinder.idsOf(orderIds);
     Set<Long> taxed =
         gateway
             .reader()
@@ -226,11 +227,5 @@ abstract class AbstractOrders {
     Map<OrderId, V> ordered = new LinkedHashMap<>();
     orderIds.forEach(id -> ordered.computeIfAbsent(id, found::get));
     return Collections.unmodifiableMap(ordered);
-  }
-
-  static RowIds idsOf(Collection<OrderId> orderIds) {
-    Require.within(
-        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
-    return RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
   }
 }

@@ -73,7 +73,7 @@ public final class EngineBulk implements BulkCommands {
 
   @Override
   public BulkCommand<IssuedCoupon> issueCoupon(CouponId couponId, UserId userId, String key) {
-    return keyed(EngineCoupons.issueCommand(couponId, userId), key);
+    return keyed(EngineCoupons.issuing(couponId, userId), key);
   }
 
   @Override

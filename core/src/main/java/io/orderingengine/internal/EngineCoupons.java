@@ -10,6 +10,7 @@ import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.KeyedCommand;
 import io.orderingengine.internal.command.coupon.ChangeCouponExternalId;
 import io.orderingengine.internal.command.coupon.ChangeCouponQuantity;
@@ -20,9 +21,9 @@ import io.orderingengine.internal.command.coupon.StopIssuing;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.job.CouponEndDateUpdater;
-import io.orderingengine.internal.query.HeldCoupons;
+import io.orderingengine.internal.query.HeldCouponReader;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.CouponProductRows;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.RowIds;
@@ -79,7 +80,12 @@ public final class EngineCoupons implements Coupons {
     return gateway.run(issueCommand(couponId, userId), Require.key(key));
   }
 
-  static IssueCoupon issueCommand(CouponId couponId, UserId userId) {
+  /** Validates the arguments for a bulk job. */
+  public static IdempotentCommand<IssuedCoupon> issuing(CouponId couponId, UserId userId) {
+    return issueCommand(couponId, userId);
+  }
+
+  private static IssueCoupon issueCommand(CouponId couponId, UserId userId) {
     Require.present("couponId", couponId);
     return new IssueCoupon(couponId, Require.present("userId", userId));
   }
@@ -147,7 +153,7 @@ public final class EngineCoupons implements Coupons {
     Require.present("id", id);
     return gateway
         .reader()
-        .find(queries -> queries.find(Table.COUPONS, id.value()), RowConverter::coupon);
+        .find(queries -> queries.find(Table.COUPONS, id.value()), CouponConverter::coupon);
   }
 
   @Override
@@ -157,7 +163,7 @@ public final class EngineCoupons implements Coupons {
         .reader()
         .find(
             queries ->
-                HeldCoupons.orExpired(queries.find(Table.ISSUED_COUPONS, id.value()), queries),
+                HeldCouponReader.orExpired(queries.find(Table.ISSUED_COUPONS, id.value()), queries),
             this::withTerms);
   }
 
@@ -166,7 +172,7 @@ public final class EngineCoupons implements Coupons {
     UniqueKey<IssuedCouponRow> key = issueCommand(couponId, userId).issuedCouponKey();
     return gateway
         .reader()
-        .find(queries -> HeldCoupons.orNull(queries.find(key), queries), this::withTerms);
+        .find(queries -> HeldCouponReader.orNull(queries.find(key), queries), this::withTerms);
   }
 
   @Override
@@ -174,20 +180,20 @@ public final class EngineCoupons implements Coupons {
     return gateway
         .reader()
         .searchByExternalId(Table.COUPONS, text)
-        .map(RowConverter::coupon)
+        .map(CouponConverter::coupon)
         .toList();
   }
 
   @Override
   public Optional<Coupon> findByExternalId(String externalId) {
-    return reader.findByExternalId(Table.COUPONS, externalId, RowConverter::coupon);
+    return reader.findByExternalId(Table.COUPONS, externalId, CouponConverter::coupon);
   }
 
   @Override
   public Page<Coupon> page(PageRequest request) {
     return gateway
         .reader()
-        .page(request, StoreQueries::coupons, QueryGateway::position, RowConverter::coupon);
+        .page(request, StoreQueries::coupons, QueryGateway::position, CouponConverter::coupon);
   }
 
   @Override
@@ -197,7 +203,7 @@ public final class EngineCoupons implements Coupons {
         .reader()
         .pageOf(
             request,
-            HeldCoupons.of((queries, keyset) -> queries.issuedCoupons(userId.value(), keyset)),
+            HeldCouponReader.of((queries, keyset) -> queries.issuedCoupons(userId.value(), keyset)),
             QueryGateway::position,
             this::allWithTerms);
   }
@@ -217,7 +223,7 @@ public final class EngineCoupons implements Coupons {
         .reader()
         .pageOf(
             request,
-            HeldCoupons.of(
+            HeldCouponReader.of(
                 (queries, keyset) ->
                     queries.issuedCoupons(userId.value(), stored, after, until, keyset)),
             QueryGateway::position,
@@ -231,7 +237,7 @@ public final class EngineCoupons implements Coupons {
         .reader()
         .pageOf(
             request,
-            HeldCoupons.of((queries, keyset) -> queries.holders(couponId.value(), keyset)),
+            HeldCouponReader.of((queries, keyset) -> queries.holders(couponId.value(), keyset)),
             QueryGateway::position,
             this::allWithTerms);
   }
@@ -256,7 +262,7 @@ public final class EngineCoupons implements Coupons {
       if (coupon == null) {
         throw missing(row);
       }
-      issued.add(RowConverter.issuedCoupon(row, coupon, now));
+      issued.add(CouponConverter.issuedCoupon(row, coupon, now));
     }
     return issued;
   }

@@ -12,14 +12,11 @@ import io.orderingengine.internal.delivery.OutboxRelay;
 import io.orderingengine.internal.delivery.RetryDelayedEvents;
 import io.orderingengine.internal.delivery.RetrySubjectEvents;
 import io.orderingengine.internal.gateway.CommandGateway;
-import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.TopUpEncoding;
+import io.orderingengine.internal.query.DelayedEventsReader;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.EventDelayRow;
-import io.orderingengine.spi.EventRow;
-import io.orderingengine.spi.EventSubject;
 import io.orderingengine.spi.Keyset;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.FailureStreak;
@@ -32,13 +29,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 public final class EngineEvents implements Events {
   private static final String DELIVERY = "event delivery";
@@ -83,16 +77,7 @@ public final class EngineEvents implements Events {
 
   @Override
   public Page<DelayedEvents> delayed(PageRequest request) {
-    return page(gateway.reader(), request, StoreQueries::eventDelays);
-  }
-
-  static Page<DelayedEvents> page(
-      QueryGateway reader, PageRequest request, QueryGateway.PageQuery<EventDelayRow> query) {
-    return reader.page(
-        request,
-        (queries, keyset) -> Delayed.of(query.rows(queries, keyset), queries),
-        delayed -> QueryGateway.position(delayed.row),
-        Delayed::view);
+    return new DelayedEventsReader(gateway.reader()).page(request, StoreQueries::eventDelays);
   }
 
   @Override
@@ -116,39 +101,8 @@ public final class EngineEvents implements Events {
 
   @Override
   public Optional<DelayedEvents> delayed(OrderId orderId) {
-    long subject = Require.present("orderId", orderId).value();
-    return gateway
-        .reader()
-        .find(
-            queries -> {
-              EventDelayRow row = queries.find(Table.EVENT_DELAYS.key(subject));
-              return row == null ? null : Delayed.of(List.of(row), queries).get(0);
-            },
-            Delayed::view);
-  }
-
-  /**
-   * An {@code event_delay} row, and the first event that the row holds back. The event is null if
-   * it has been delivered in the meantime, or if only a newer version can read it.
-   */
-  private record Delayed(EventDelayRow row, @Nullable EventRow event) {
-    static List<Delayed> of(List<EventDelayRow> rows, StoreQueries queries) {
-      Map<Long, EventRow> events =
-          queries.find(Table.EVENTS, RowIds.of(rows, EventDelayRow::eventId)).stream()
-              .collect(Collectors.toMap(EventRow::id, event -> event));
-      return rows.stream().map(row -> new Delayed(row, events.get(row.eventId()))).toList();
-    }
-
-    DelayedEvents view() {
-      return new DelayedEvents(
-          EventSubject.id(row.subjectId()),
-          row.eventId(),
-          row.failures(),
-          row.reason(),
-          row.retryAt(),
-          row.createdAt(),
-          event == null ? null : event.type());
-    }
+    return new DelayedEventsReader(gateway.reader())
+        .of(Require.present("orderId", orderId).value());
   }
 
   @Override

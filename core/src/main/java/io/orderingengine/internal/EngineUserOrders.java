@@ -1,6 +1,7 @@
 package io.orderingengine.internal;
 
 import io.orderingengine.internal.command.checkout.PlaceOrder;
+import io.orderingengine.internal.gateway.OrderFinder;
 import io.orderingengine.internal.gateway.OrderGateway;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderPart;
@@ -75,7 +76,7 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
 
   @Override
   public Map<OrderId, OrderId> successors(Collection<OrderId> orderIds) {
-    RowIds ids = idsOf(orderIds);
+    RowIds ids = OrderFinder.idsOf(orderIds);
     Map<OrderId, OrderId> found = new HashMap<>();
     for (LoadedOrder order :
         calls

@@ -1,10 +1,10 @@
 package io.orderingengine.internal;
 
+import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.RegisterUser;
 import io.orderingengine.internal.gateway.CommandGateway;
-import io.orderingengine.internal.job.UserErasure;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.UserConverter;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
@@ -21,14 +21,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 public final class EngineUsers implements Users {
 
   private final CommandGateway gateway;
+  private final Function<UserId, Outcome<User>> erasure;
 
-  public EngineUsers(CommandGateway gateway) {
+  /**
+   * Creates the facade.
+   *
+   * @param erasure erases a user; it reads her orders, which depend on this package
+   */
+  public EngineUsers(CommandGateway gateway, Function<UserId, Outcome<User>> erasure) {
+    this.erasure = erasure;
     this.gateway = gateway;
   }
 
@@ -42,7 +50,7 @@ public final class EngineUsers implements Users {
     return gateway.run(command(user), Require.key(key));
   }
 
-  static RegisterUser command(NewUser user) {
+  public static IdempotentCommand<User> command(NewUser user) {
     return new RegisterUser(Require.present("user", user));
   }
 
@@ -58,7 +66,7 @@ public final class EngineUsers implements Users {
 
   @Override
   public Outcome<User> erase(UserId id) {
-    return new UserErasure(gateway).erase(Require.present("id", id));
+    return erasure.apply(Require.present("id", id));
   }
 
   @Override
@@ -66,7 +74,7 @@ public final class EngineUsers implements Users {
     Require.present("id", id);
     return gateway
         .reader()
-        .find(queries -> queries.find(Table.USERS, id.value()), RowConverter::user);
+        .find(queries -> queries.find(Table.USERS, id.value()), UserConverter::user);
   }
 
   @Override
@@ -74,18 +82,18 @@ public final class EngineUsers implements Users {
     Require.within(0, PageRequest.MAX_SIZE, "ids", Require.present("ids", ids).size());
     RowIds wanted = RowIds.of(ids, id -> Require.present("ids", id).value());
     return gateway.reader().read(queries -> queries.find(Table.USERS, wanted)).stream()
-        .map(RowConverter::user)
+        .map(UserConverter::user)
         .collect(Collectors.toUnmodifiableMap(User::id, user -> user));
   }
 
   @Override
   public List<User> searchByExternalId(String text) {
-    return gateway.reader().searchByExternalId(Table.USERS, text).map(RowConverter::user).toList();
+    return gateway.reader().searchByExternalId(Table.USERS, text).map(UserConverter::user).toList();
   }
 
   @Override
   public Optional<User> findByExternalId(String externalId) {
-    return gateway.reader().findByExternalId(Table.USERS, externalId, RowConverter::user);
+    return gateway.reader().findByExternalId(Table.USERS, externalId, UserConverter::user);
   }
 
   @Override
@@ -97,7 +105,7 @@ public final class EngineUsers implements Users {
     return gateway.reader().read(queries -> queries.usersByEmail(text, limit)).stream()
         .sorted(Comparator.comparingLong(UserRow::id).reversed())
         .limit(limit)
-        .map(RowConverter::user)
+        .map(UserConverter::user)
         .toList();
   }
 
@@ -108,7 +116,7 @@ public final class EngineUsers implements Users {
       return List.of();
     }
     return gateway.reader().read(queries -> queries.users(text, limit)).stream()
-        .map(RowConverter::user)
+        .map(UserConverter::user)
         .toList();
   }
 }

@@ -6,7 +6,6 @@ import io.orderingengine.internal.command.NotFoundCommand;
 import io.orderingengine.internal.command.ReadBackCommand;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.internal.rows.UncommittedRowOverlay;
-import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -102,7 +101,7 @@ public final class CommandBatch<T> implements ReadBackCommand<List<Optional<Outc
       Command<T> command = commands.get(i);
       boolean waits =
           givesUp
-              || (isJoined && isMissingOrder(command))
+              || (isJoined && command instanceof NotFoundCommand) // may be newer than the snapshot
               || (!heldBack.isEmpty() && !Collections.disjoint(heldBack, rowsOf(keys.get(i))));
       Decision<T> decision =
           waits ? Decision.outdated() : command.decide(context.forAnotherCommand(overlay));
@@ -113,12 +112,6 @@ public final class CommandBatch<T> implements ReadBackCommand<List<Optional<Outc
       decisions.add(decision);
     }
     return new Decision.AcceptAndRead<>(this, 0, overlay.changes());
-  }
-
-  /** Only a single call looks for an order that is newer than the transaction's snapshot. */
-  private static boolean isMissingOrder(Command<?> command) {
-    return command instanceof NotFoundCommand<?> missing
-        && missing.reason() instanceof OrderNotFound;
   }
 
   /** Leaves out the settings, which all commands of a kind read. */

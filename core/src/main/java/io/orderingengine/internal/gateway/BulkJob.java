@@ -4,10 +4,10 @@ import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.CommandLookup;
+import io.orderingengine.internal.command.LimitReachedException;
 import io.orderingengine.internal.execution.CommandBatch;
 import io.orderingengine.internal.execution.CommandCall;
 import io.orderingengine.internal.execution.Deadline;
-import io.orderingengine.internal.order.mapper.LedgerFullException;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.value.InvalidItem;
 import io.orderingengine.value.Outcome;
@@ -146,7 +146,7 @@ public final class BulkJob<I, T> {
       return (int) outcomes.stream().filter(Optional::isPresent).count();
     } catch (IllegalArgumentException
         | DamagedRowException
-        | LedgerFullException
+        | LimitReachedException
         | StoreConflictException ofSomeItem) {
       return 0;
     }
@@ -159,7 +159,7 @@ public final class BulkJob<I, T> {
       var command = new CommandCall<>(lookUp(item, lookup::command, deadline), lookup);
       Outcome<T> outcome = call.run(command, deadline);
       return unlessPreparation(command.command(), outcome);
-    } catch (IllegalArgumentException | DamagedRowException | LedgerFullException problem) {
+    } catch (IllegalArgumentException | DamagedRowException | LimitReachedException problem) {
       return invalid(problem);
     }
   }

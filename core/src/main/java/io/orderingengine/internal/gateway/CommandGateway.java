@@ -10,17 +10,10 @@ import io.orderingengine.internal.execution.CommandMonitor;
 import io.orderingengine.internal.execution.CompositeListener;
 import io.orderingengine.internal.execution.EngineLifecycle;
 import io.orderingengine.internal.execution.group.GroupedExecution;
-import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderLoader;
-import io.orderingengine.internal.order.mapper.OrderParts;
-import io.orderingengine.internal.order.mapper.OrderSelection;
-import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.StoreGuardException;
-import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
@@ -40,9 +33,6 @@ public final class CommandGateway {
   private final EngineLifecycle lifecycle;
   private final CompositeListener listeners;
   private final Duration timeout;
-
-  /** Whether the last lookup needed the ledger, so that the next one probably will. */
-  private volatile boolean expectsCardOrder;
 
   /**
    * Creates a gateway.
@@ -77,7 +67,8 @@ public final class CommandGateway {
     return run(kind, null, steps);
   }
 
-  <T> Outcome<T> run(
+  /** Also names the order for the listeners, in case the call fails before it has a command. */
+  public <T> Outcome<T> run(
       String kind, @Nullable OrderId order, Function<MonitoredCall, Outcome<T>> steps) {
     return lifecycle.track(() -> begin(kind, order, listeners).complete(steps));
   }
@@ -87,22 +78,9 @@ public final class CommandGateway {
         executions, reader, ofCall.isEnabled() ? new CommandMonitor(kind, order, ofCall) : null);
   }
 
-  /**
-   * Looks up an order for a command, and returns null if it does not exist. With group commit, it
-   * guesses the order's parts from the previous lookup.
-   *
-   * @param rare the parts to read with the order only if that request has several tables anyway
-   */
-  @Nullable LoadedOrder lookUp(
-      long orderId, OrderSelection selection, OrderParts rare, StoreQueries queries) {
-    if (!(executions.own() instanceof GroupedExecution) || executions.isJoined()) {
-      return OrderLoader.load(orderId, selection, queries);
-    }
-    OrderParts likely =
-        expectsCardOrder ? PrefetchedOrder.OF_CARD_ORDER.and(rare) : OrderParts.NONE;
-    LoadedOrder order = OrderLoader.load(orderId, selection.expecting(likely), queries);
-    expectsCardOrder = order != null && order.has(Table.OUTSIDE_PAYMENTS);
-    return order;
+  /** Returns whether the calling thread's commands share their commits with others. */
+  public boolean groupsCommands() {
+    return executions.own() instanceof GroupedExecution && !executions.isJoined();
   }
 
   public <T> Outcome<T> run(IdempotentCommand<T> command, String key) {

@@ -19,6 +19,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -111,5 +112,12 @@ public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
 
   boolean isVisible(OrderRows rows) {
     return caller == null || rows.order().userId() == caller.value();
+  }
+
+  /** Checks the ids of a query for several orders. */
+  public static RowIds idsOf(Collection<OrderId> orderIds) {
+    Require.within(
+        0, PageRequest.MAX_SIZE, "orderIds", Require.present("orderIds", orderIds).size());
+    return RowIds.of(orderIds, id -> Require.present("orderIds", id).value());
   }
 }

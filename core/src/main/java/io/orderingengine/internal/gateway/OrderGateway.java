@@ -38,13 +38,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record OrderGateway(
     CommandGateway gateway,
+    OrderLookup orders,
     OrderFinder finder,
     boolean metadataEvents,
     OrderChangeOptions options) {
 
   /** Creates an instance that acts on behalf of the shop. */
   public OrderGateway(CommandGateway gateway, boolean metadataEvents) {
-    this(gateway, new OrderFinder(gateway.reader(), null), metadataEvents, OrderChangeOptions.NONE);
+    this(
+        gateway,
+        new OrderLookup(gateway),
+        new OrderFinder(gateway.reader(), null),
+        metadataEvents,
+        OrderChangeOptions.NONE);
   }
 
   public QueryGateway reader() {
@@ -52,13 +58,13 @@ public record OrderGateway(
   }
 
   public OrderGateway with(OrderChangeOptions others) {
-    return new OrderGateway(gateway, finder, metadataEvents, others);
+    return new OrderGateway(gateway, orders, finder, metadataEvents, others);
   }
 
   /** Returns an instance that acts on behalf of a user. */
   public OrderGateway forUser(UserId userId) {
     var own = new OrderFinder(reader(), userId);
-    return new OrderGateway(gateway, own, metadataEvents, options.byCustomer());
+    return new OrderGateway(gateway, orders, own, metadataEvents, options.byCustomer());
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {
@@ -115,7 +121,7 @@ public record OrderGateway(
     Require.present("orderId", orderId);
     return queries -> {
       LoadedOrder known =
-          gateway.lookUp(orderId.value(), operation.selection(), operation.parts(), queries);
+          orders.find(orderId.value(), operation.selection(), operation.parts(), queries);
       return command(orderId, known, operation, key);
     };
   }

@@ -7,7 +7,7 @@ import io.orderingengine.internal.execution.ShopFeature;
 import io.orderingengine.internal.execution.ShopSwitches;
 import io.orderingengine.internal.gateway.QueryGateway;
 import io.orderingengine.internal.isolation.Supervisor;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.sales.SalesLedger;
 import io.orderingengine.internal.sales.SalesLedger.Sales;
 import io.orderingengine.spi.ProductRows;
@@ -141,7 +141,7 @@ public final class BestSellerService {
         .flatMap(
             sold ->
                 Stream.ofNullable(byId.computeIfAbsent(sold.getKey(), queries::product))
-                    .map(rows -> new BestSeller(RowConverter.product(rows), sold.getValue())))
+                    .map(rows -> new BestSeller(CatalogConverter.product(rows), sold.getValue())))
         .toList();
   }
 

@@ -2,10 +2,9 @@ package io.orderingengine.internal.job;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.catalog.SkuNotFound;
 import io.orderingengine.internal.command.BatchLookup;
 import io.orderingengine.internal.command.Command;
-import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.command.UnknownSku;
 import io.orderingengine.internal.command.catalog.ChangePrice;
 import io.orderingengine.internal.gateway.BulkItem;
 import io.orderingengine.internal.gateway.QueryGateway;
@@ -52,7 +51,7 @@ public final class PriceList {
     String sku = Objects.requireNonNull(line.sku);
     ProductOption option = bySku.get(sku);
     return option == null
-        ? new NotFoundCommand<>(ChangePrice.KIND, new SkuNotFound(sku), /* key= */ null)
+        ? new UnknownSku<>(ChangePrice.KIND, sku)
         : new ChangePrice(option.id(), line.price, /* expected= */ null);
   }
 }

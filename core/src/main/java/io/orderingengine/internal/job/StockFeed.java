@@ -2,13 +2,12 @@ package io.orderingengine.internal.job;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.catalog.SkuNotFound;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.catalog.StockLine;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.command.BatchLookup;
 import io.orderingengine.internal.command.Command;
-import io.orderingengine.internal.command.NotFoundCommand;
+import io.orderingengine.internal.command.UnknownSku;
 import io.orderingengine.internal.command.catalog.RecordStockCount;
 import io.orderingengine.internal.command.catalog.StockCount;
 import io.orderingengine.internal.gateway.BulkItem;
@@ -98,8 +97,7 @@ public final class StockFeed implements BatchLookup<StockLine, StockLevel> {
       commands.add(
           found.containsKey(line.sku())
               ? ofKnown.next()
-              : new NotFoundCommand<>(
-                  RecordStockCount.KIND, new SkuNotFound(line.sku()), /* key= */ null));
+              : new UnknownSku<>(RecordStockCount.KIND, line.sku()));
     }
     return commands;
   }

@@ -1,10 +1,13 @@
 package io.orderingengine.internal.job;
 
+import io.orderingengine.catalog.ProductId;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.gateway.CommandGateway;
-import io.orderingengine.internal.order.mapper.TopUpEncoding;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.Table;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -25,13 +28,38 @@ public final class TopUpProduct {
             .read(
                 queries ->
                     Optional.ofNullable(
-                        queries.find(Table.PRODUCT_OPTIONS, TopUpEncoding.OPTION_ID)),
+                        queries.find(Table.PRODUCT_OPTIONS, ProductOptionId.TOP_UP.value())),
                 gateway.reader().deadline());
     return stored.orElseGet(
         () -> {
-          Changes rows = TopUpEncoding.newProduct(gateway.reader().now());
+          Changes rows = newProduct(gateway.reader().now());
           gateway.insertUnlessPresent(rows);
           return rows.inserts(Table.PRODUCT_OPTIONS).get(0);
         });
+  }
+
+  /** Returns the rows of the product and the option of all top-ups. */
+  private static Changes newProduct(Instant now) {
+    var product =
+        new ProductRow(
+            ProductId.TOP_UP.value(), "", "Balance top-up", /* externalId= */ null, now, now);
+    var option =
+        new ProductOptionRow(
+            ProductOptionId.TOP_UP.value(),
+            product.id(),
+            /* optionValue= */ "",
+            /* price= */ 0,
+            /* stock= */ 0,
+            /* onSale= */ false,
+            /* externalId= */ null,
+            now,
+            now,
+            product.name(),
+            /* perCustomer= */ null,
+            /* limitOptionId= */ null,
+            /* countedAt= */ null,
+            /* shortage= */ null,
+            /* countVersion= */ null);
+    return Changes.none().with(Table.PRODUCTS, product).with(Table.PRODUCT_OPTIONS, option);
   }
 }

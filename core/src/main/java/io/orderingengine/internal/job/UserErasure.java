@@ -7,7 +7,7 @@ import io.orderingengine.internal.command.user.ChangeUser;
 import io.orderingengine.internal.command.user.ErasureStep;
 import io.orderingengine.internal.gateway.CommandGateway;
 import io.orderingengine.internal.gateway.MonitoredCall;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.UserConverter;
 import io.orderingengine.order.NotErasable;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
@@ -61,7 +61,7 @@ public record UserErasure(CommandGateway gateway) {
     } catch (StoreException failure) {
       throw incomplete(id, failure);
     }
-    return ChangeUser.isErased(last) ? Outcome.accepted(RowConverter.user(last)) : erase(id, call);
+    return ChangeUser.isErased(last) ? Outcome.accepted(UserConverter.user(last)) : erase(id, call);
   }
 
   private @Nullable NotErasable check(UserId id) {

@@ -202,7 +202,7 @@ public record BalanceStatementReader(QueryGateway reader) {
     long balance = start + sum(listed.subList(0, older.size()));
     List<StatementLine> lines = new ArrayList<>();
     for (BalanceEntry entry :
-        BalanceEntries.of(listed.subList(older.size(), older.size() + page.size()), queries)) {
+        BalanceEntryReader.of(listed.subList(older.size(), older.size() + page.size()), queries)) {
       balance += entry.amount().amount();
       lines.add(new StatementLine(entry, Money.of(balance)));
     }

@@ -3,7 +3,7 @@ package io.orderingengine.internal.query;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -33,7 +33,8 @@ public final class ProductOptionReader {
 
   public Optional<ProductOption> find(ProductOptionId id) {
     return reader.find(
-        queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()), RowConverter::productOption);
+        queries -> queries.find(Table.PRODUCT_OPTIONS, id.value()),
+        CatalogConverter::productOption);
   }
 
   public Map<ProductOptionId, ProductOption> findAll(Collection<ProductOptionId> ids) {
@@ -45,7 +46,7 @@ public final class ProductOptionReader {
     for (ProductOptionId id : ids) {
       ProductOptionRow row = rows.get(id.value());
       if (row != null) {
-        found.put(id, RowConverter.productOption(row));
+        found.put(id, CatalogConverter.productOption(row));
       }
     }
     return Collections.unmodifiableMap(found);
@@ -54,12 +55,13 @@ public final class ProductOptionReader {
   public List<ProductOption> searchByExternalId(String text) {
     return reader
         .searchByExternalId(Table.PRODUCT_OPTIONS, text)
-        .map(RowConverter::productOption)
+        .map(CatalogConverter::productOption)
         .toList();
   }
 
   public Optional<ProductOption> findByExternalId(String externalId) {
-    return reader.findByExternalId(Table.PRODUCT_OPTIONS, externalId, RowConverter::productOption);
+    return reader.findByExternalId(
+        Table.PRODUCT_OPTIONS, externalId, CatalogConverter::productOption);
   }
 
   public Map<String, ProductOption> findAllByExternalId(Collection<String> externalIds) {
@@ -79,7 +81,7 @@ public final class ProductOptionReader {
     keys.forEach(
         (id, key) ->
             Optional.ofNullable(rows.find(key))
-                .ifPresent(row -> found.put(id, RowConverter.productOption(row))));
+                .ifPresent(row -> found.put(id, CatalogConverter.productOption(row))));
     return Collections.unmodifiableMap(found);
   }
 }

@@ -7,7 +7,7 @@ import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -29,7 +29,7 @@ public final class ProductReader {
   }
 
   public Optional<Product> find(ProductId id) {
-    return reader.find(queries -> queries.product(id.value()), RowConverter::product);
+    return reader.find(queries -> queries.product(id.value()), CatalogConverter::product);
   }
 
   public List<Product> searchByExternalId(String text) {
@@ -59,7 +59,7 @@ public final class ProductReader {
   private static ProductPage productPage(ProductQuery query, ProductSearchRows rows) {
     List<ProductMatch> matches =
         rows.page().stream()
-            .flatMap(product -> query.match(RowConverter.product(product)).stream())
+            .flatMap(product -> query.match(CatalogConverter.product(product)).stream())
             .toList();
     return new ProductPage(matches, query.pageNumber(), query.pageSize(), rows.total());
   }
@@ -69,7 +69,7 @@ public final class ProductReader {
         request,
         ProductReader::listed,
         rows -> QueryGateway.position(rows.product()),
-        RowConverter::product);
+        CatalogConverter::product);
   }
 
   private static List<ProductRows> listed(StoreQueries queries, Keyset keyset) {

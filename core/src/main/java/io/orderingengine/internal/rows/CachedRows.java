@@ -8,5 +8,15 @@ import org.jspecify.annotations.Nullable;
 public interface CachedRows {
   <R extends Row> @Nullable R find(Table<R> table, long id);
 
-  CouponProductRows.@Nullable Listed productsOf(long couponId);
+  /** Returns the cached result about the row with this id, or null. */
+  <R extends Result> @Nullable R result(Class<R> type, long id);
+
+  /** A query's result that is cached like a row. Its command must verify the cached copy. */
+  interface Result {
+    /** Returns the id of the row that this result is about. */
+    long subjectId();
+
+    /** Returns the copy to keep. */
+    Result cached();
+  }
 }

@@ -72,7 +72,8 @@ public record CouponIssuer(
   /** Returns the unused coupon that the user would get, without storing it. */
   public IssuedCouponRow draft() {
     Instant now = context.now();
-    Instant end = RowConverter.effectiveExpiry(context.clockTime().plus(coupon.validity()), coupon);
+    Instant end =
+        CouponConverter.effectiveExpiry(context.clockTime().plus(coupon.validity()), coupon);
     return earlier == null
         ? new IssuedCouponRow(
             context.nextId(), userId, coupon.id(), IssuedCouponStatus.ISSUED, null, end, now)

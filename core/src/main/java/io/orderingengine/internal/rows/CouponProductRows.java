@@ -30,7 +30,14 @@ public final class CouponProductRows {
    * for another list, but the id of a list's row is never reused. A cached list is therefore valid
    * if the command finds its witness.
    */
-  public record Listed(CouponProducts products, CouponProductRow witness, boolean isCached) {
+  public record Listed(CouponProducts products, CouponProductRow witness, boolean isCached)
+      implements CachedRows.Result {
+    @Override
+    public long subjectId() {
+      return witness.couponId();
+    }
+
+    @Override
     public Listed cached() {
       return new Listed(products, witness, true);
     }
@@ -60,7 +67,7 @@ public final class CouponProductRows {
 
   /** Supplies {@link #lookUp} with the coupon's list, if that is cached. */
   public static void anticipate(long couponId, CachedRows cache, LaterReads later) {
-    Listed list = cache.productsOf(couponId);
+    Listed list = cache.result(Listed.class, couponId);
     if (list != null) {
       later.add(
           CouponId.of(couponId),

@@ -7,8 +7,8 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -36,7 +36,7 @@ public record AddOption(
     ProductRows rows = queries.product(productId.value());
     List<ProductOptionRow> options = rows == null ? List.of() : rows.options();
     return new AddOption(
-        productId, option, options.stream().max(RowConverter.OPTION_ORDER).orElse(null));
+        productId, option, options.stream().max(CatalogConverter.OPTION_ORDER).orElse(null));
   }
 
   @Override
@@ -68,12 +68,12 @@ public record AddOption(
     }
     context.guard(Table.PRODUCTS, product); // the option stores a copy of the product name
     ProductOptionRow row = NewOptionWriter.insert(product, option, last, context);
-    return Decision.accept(context, RowConverter.productOption(row), row.id());
+    return Decision.accept(context, CatalogConverter.productOption(row), row.id());
   }
 
   @Override
   public ProductOption read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.productOption(
+    return CatalogConverter.productOption(
         requireVisible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
   }
 }

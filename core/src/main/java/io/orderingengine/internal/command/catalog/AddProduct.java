@@ -8,8 +8,8 @@ import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -77,17 +77,17 @@ public record AddProduct(NewProduct product) implements IdempotentCommand<Produc
       last = NewOptionWriter.insert(row, option, last, context);
       options.add(last);
     }
-    return Decision.accept(context, RowConverter.product(new ProductRows(row, options)), id);
+    return Decision.accept(context, CatalogConverter.product(new ProductRows(row, options)), id);
   }
 
   @Override
   public Product read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.product(requireVisible(queries.product(resultId)));
+    return CatalogConverter.product(requireVisible(queries.product(resultId)));
   }
 
   @Override
   public Map<Long, Product> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
     return queries.productsById(resultIds).stream()
-        .collect(Collectors.toMap(rows -> rows.product().id(), RowConverter::product));
+        .collect(Collectors.toMap(rows -> rows.product().id(), CatalogConverter::product));
   }
 }

@@ -5,8 +5,8 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChangeExternalId;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -53,6 +53,6 @@ public record ChangeOptionExternalId(long id, @Nullable String externalId)
 
   @Override
   public ProductOption read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.productOption(requireVisible(queries.find(table(), resultId)));
+    return CatalogConverter.productOption(requireVisible(queries.find(table(), resultId)));
   }
 }

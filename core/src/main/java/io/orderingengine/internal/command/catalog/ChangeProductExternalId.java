@@ -5,8 +5,8 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChangeExternalId;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -39,6 +39,6 @@ public record ChangeProductExternalId(long id, @Nullable String externalId)
 
   @Override
   public Product read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.product(requireVisible(queries.product(resultId)));
+    return CatalogConverter.product(requireVisible(queries.product(resultId)));
   }
 }

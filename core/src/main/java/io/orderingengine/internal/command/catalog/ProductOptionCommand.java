@@ -6,8 +6,8 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -37,14 +37,14 @@ interface ProductOptionCommand extends ReadBackCommand<ProductOption> {
 
   @Override
   default ProductOption read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.productOption(
+    return CatalogConverter.productOption(
         requireVisible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
   }
 
   @Override
   default Map<Long, ProductOption> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
     return queries.find(Table.PRODUCT_OPTIONS, resultIds).stream()
-        .collect(Collectors.toMap(ProductOptionRow::id, RowConverter::productOption));
+        .collect(Collectors.toMap(ProductOptionRow::id, CatalogConverter::productOption));
   }
 
   /** Updates the option, emits an event and accepts the command. */

@@ -6,8 +6,8 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.RowKeys;
@@ -52,7 +52,7 @@ public record RenameOption(ProductOptionId id, String value)
 
   @Override
   public ProductOption read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.productOption(
+    return CatalogConverter.productOption(
         requireVisible(queries.find(Table.PRODUCT_OPTIONS, resultId)));
   }
 }

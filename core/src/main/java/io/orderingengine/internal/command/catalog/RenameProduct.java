@@ -4,8 +4,8 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.ProductRows;
@@ -74,6 +74,6 @@ public record RenameProduct(ProductRows prefetched, @Nullable String name, @Null
 
   @Override
   public Product read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.product(requireVisible(queries.product(resultId)));
+    return CatalogConverter.product(requireVisible(queries.product(resultId)));
   }
 }

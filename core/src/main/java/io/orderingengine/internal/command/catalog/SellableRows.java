@@ -1,6 +1,6 @@
 package io.orderingengine.internal.command.catalog;
 
-import io.orderingengine.internal.order.mapper.TopUpEncoding;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
@@ -12,7 +12,7 @@ public final class SellableRows {
 
   /** Returns false for the option of top-ups, and for its product, which has the same id. */
   public static boolean mayHaveId(long id) {
-    return id != TopUpEncoding.OPTION_ID;
+    return id != ProductOptionId.TOP_UP.value();
   }
 
   /** Returns an option or a product, or null if it is missing or belongs to top-ups. */

@@ -7,8 +7,8 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.rows.CatalogConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -70,7 +70,7 @@ public record SetPurchaseLimit(List<ProductOptionId> ids, @Nullable Long units)
     List<ProductOptionRow> found = queries.find(Table.PRODUCT_OPTIONS, rowIds());
     return requireVisible(found.size() == ids.size() ? found : null).stream()
         .sorted(Comparator.comparingLong(ProductOptionRow::id))
-        .map(RowConverter::productOption)
+        .map(CatalogConverter::productOption)
         .toList();
   }
 }

@@ -5,8 +5,8 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
     Instant next = end == null || end.isBefore(now) ? now : end;
     boolean isStop = next.equals(now);
     boolean isSame =
-        isStop ? RowConverter.isReached(row.usableUntil(), now) : next.equals(row.usableUntil());
+        isStop ? CouponConverter.isReached(row.usableUntil(), now) : next.equals(row.usableUntil());
     if (isSame) {
       return unchanged(row, context);
     }
@@ -51,7 +51,9 @@ public record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements Cou
     Instant oldEnd = row.usableUntil();
     Instant issueUntil = row.issueUntil();
     boolean isIssuedToTheEnd =
-        issueUntil == null || RowConverter.isReached(oldEnd, issueUntil) || issueUntil.isAfter(end);
+        issueUntil == null
+            || CouponConverter.isReached(oldEnd, issueUntil)
+            || issueUntil.isAfter(end);
     boolean isValidToTheEnd =
         oldEnd != null
             && Duration.between(row.createdAt(), oldEnd)

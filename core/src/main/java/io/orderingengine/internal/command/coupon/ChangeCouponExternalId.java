@@ -6,8 +6,8 @@ import io.orderingengine.coupon.CouponNotFound;
 import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.ChangeExternalId;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -39,6 +39,6 @@ public record ChangeCouponExternalId(long id, @Nullable String externalId)
 
   @Override
   public Coupon read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.coupon(requireVisible(queries.find(table(), resultId)));
+    return CouponConverter.coupon(requireVisible(queries.find(table(), resultId)));
   }
 }

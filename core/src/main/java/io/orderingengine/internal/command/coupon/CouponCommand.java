@@ -7,8 +7,8 @@ import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.ReadBackCommand;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -60,6 +60,6 @@ interface CouponCommand extends ReadBackCommand<Coupon> {
 
   @Override
   default Coupon read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.coupon(requireVisible(queries.find(Table.COUPONS, resultId)));
+    return CouponConverter.coupon(requireVisible(queries.find(Table.COUPONS, resultId)));
   }
 }

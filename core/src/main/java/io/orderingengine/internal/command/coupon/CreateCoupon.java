@@ -10,10 +10,10 @@ import io.orderingengine.internal.command.AssignedIds;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
@@ -85,7 +85,7 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
     context.insert(Table.COUPONS, row);
     CouponProductRows.insert(row.id(), coupon.products(), context);
     context.emit(EventType.COUPON_CREATED, row.id(), 0, row.openingQuantity());
-    return Decision.accept(context, RowConverter.coupon(row), row.id());
+    return Decision.accept(context, CouponConverter.coupon(row), row.id());
   }
 
   /** Creates the coupon's row, without its validity period. */
@@ -116,6 +116,6 @@ public record CreateCoupon(NewCoupon coupon) implements IdempotentCommand<Coupon
 
   @Override
   public Coupon read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.coupon(requireVisible(queries.find(Table.COUPONS, resultId)));
+    return CouponConverter.coupon(requireVisible(queries.find(Table.COUPONS, resultId)));
   }
 }

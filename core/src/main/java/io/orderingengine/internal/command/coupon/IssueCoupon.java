@@ -7,9 +7,9 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -103,14 +103,14 @@ public record IssueCoupon(CouponId couponId, UserId userId)
         held == null
             ? issuer.checkAvailable()
             : new CouponAlreadyIssued(
-                RowConverter.issuedCoupon(held, issuer.coupon(), context.now()));
+                CouponConverter.issuedCoupon(held, issuer.coupon(), context.now()));
     if (rejection != null) {
       return Decision.reject(rejection);
     }
     IssuedCouponRow issued = issuer.draft();
     issuer.issue(issued, null);
     return Decision.accept(
-        context, RowConverter.issuedCoupon(issued, issuer.coupon(), context.now()), issued.id());
+        context, CouponConverter.issuedCoupon(issued, issuer.coupon(), context.now()), issued.id());
   }
 
   @Override
@@ -129,7 +129,7 @@ public record IssueCoupon(CouponId couponId, UserId userId)
             Collectors.toMap(
                 IssuedCouponRow::id,
                 row ->
-                    RowConverter.issuedCoupon(
+                    CouponConverter.issuedCoupon(
                         row, requireVisible(coupons.get(row.couponId())), now)));
   }
 }

@@ -2,8 +2,8 @@ package io.orderingengine.internal.command.coupon;
 
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
 import io.orderingengine.spi.RowIds;
@@ -87,7 +87,8 @@ public record UpdateIssuedCouponExpiry(
   private static Instant expiry(IssuedCouponRow issued, Instant validFrom, CouponRow coupon) {
     Instant current = issued.expiredAt();
     Instant whole = validFrom.plus(coupon.validity());
-    boolean wasCut = RowConverter.isReached(coupon.earlierEnd(), current) && whole.isAfter(current);
-    return RowConverter.effectiveExpiry(wasCut ? whole : current, coupon);
+    boolean wasCut =
+        CouponConverter.isReached(coupon.earlierEnd(), current) && whole.isAfter(current);
+    return CouponConverter.effectiveExpiry(wasCut ? whole : current, coupon);
   }
 }

@@ -8,7 +8,7 @@ import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.order.mapper.ChangeSequence;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.UserConverter;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
@@ -73,6 +73,6 @@ public record PayOut(UserId userId, Money amount, PayoutSources sources, OrderCh
 
   @Override
   public Balance read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.balance(requireVisible(queries.find(Table.BALANCES, resultId)));
+    return UserConverter.balance(requireVisible(queries.find(Table.BALANCES, resultId)));
   }
 }

@@ -8,7 +8,7 @@ import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.rows.BalanceLimits;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.UserConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.RowKeys;
@@ -108,6 +108,6 @@ public record ChangeBalance(
 
   @Override
   public Balance read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.balance(requireVisible(queries.find(Table.BALANCES, resultId)));
+    return UserConverter.balance(requireVisible(queries.find(Table.BALANCES, resultId)));
   }
 }

@@ -4,7 +4,7 @@ import io.orderingengine.event.EventType;
 import io.orderingengine.internal.command.Command;
 import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.UserConverter;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
@@ -40,10 +40,10 @@ public record ChangeUser(UserId id, String name, @Nullable String email) impleme
     UserRow after = row.with(name, email, context.now());
     if (row.name().equals(name) && Objects.equals(row.email(), email)) {
       context.guard(Table.USERS, row);
-      return Decision.accept(context, RowConverter.user(row), row.id());
+      return Decision.accept(context, UserConverter.user(row), row.id());
     }
     context.update(Table.USERS, row, after);
     context.emit(EventType.USER_CHANGED, row.id(), row.id(), 0);
-    return Decision.accept(context, RowConverter.user(after), row.id());
+    return Decision.accept(context, UserConverter.user(after), row.id());
   }
 }

@@ -7,7 +7,7 @@ import io.orderingengine.internal.command.Decision;
 import io.orderingengine.internal.command.Fingerprint;
 import io.orderingengine.internal.command.IdempotentCommand;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.UserConverter;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.RowIds;
@@ -95,17 +95,17 @@ public record RegisterUser(NewUser user) implements IdempotentCommand<User> {
             /* orderId= */ null,
             /* reason= */ null));
     context.emit(EventType.USER_REGISTERED, id, id, amount);
-    return Decision.accept(context, RowConverter.user(row), id);
+    return Decision.accept(context, UserConverter.user(row), id);
   }
 
   @Override
   public User read(StoreQueries queries, long resultId, Instant now) {
-    return RowConverter.user(requireVisible(queries.find(Table.USERS, resultId)));
+    return UserConverter.user(requireVisible(queries.find(Table.USERS, resultId)));
   }
 
   @Override
   public Map<Long, User> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
     return queries.find(Table.USERS, resultIds).stream()
-        .collect(Collectors.toMap(UserRow::id, RowConverter::user));
+        .collect(Collectors.toMap(UserRow::id, UserConverter::user));
   }
 }

@@ -1,7 +1,6 @@
 package io.orderingengine.internal.execution.group;
 
 import io.orderingengine.internal.rows.CachedRows;
-import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CouponRow;
@@ -42,14 +41,14 @@ final class RowCache implements CachedRows {
    */
   private static final long ASSUMED_BALANCE = Long.MAX_VALUE / 4;
 
-  /** A list takes up to 30 kB. All lists are evicted when this number is reached. */
-  private static final int MAX_PRODUCT_LISTS = 200;
+  /** A result takes up to 30 kB. All results are evicted when this number is reached. */
+  private static final int MAX_RESULTS = 200;
 
   private final Map<Table<?>, BoundedRowMap> tables =
       CACHED_TABLES.stream()
           .collect(Collectors.toMap(Function.identity(), table -> new BoundedRowMap()));
 
-  private final Map<Long, CouponProductRows.Listed> productLists = new ConcurrentHashMap<>();
+  private final Map<Long, Result> results = new ConcurrentHashMap<>();
 
   @Override
   public <R extends Row> @Nullable R find(Table<R> table, long id) {
@@ -57,8 +56,9 @@ final class RowCache implements CachedRows {
   }
 
   @Override
-  public CouponProductRows.@Nullable Listed productsOf(long couponId) {
-    return productLists.get(couponId);
+  public <R extends Result> @Nullable R result(Class<R> type, long id) {
+    Result result = results.get(id);
+    return type.isInstance(result) ? type.cast(result) : null;
   }
 
   /** Returns the cached rows for {@code keys}, or null if any row is missing. */
@@ -114,11 +114,11 @@ final class RowCache implements CachedRows {
       all.forEach(this::addResult);
     } else if (result instanceof ProductRows product) {
       product.options().forEach(this::addResult);
-    } else if (result instanceof CouponProductRows.Listed list) {
-      if (productLists.size() >= MAX_PRODUCT_LISTS) {
-        productLists.clear();
+    } else if (result instanceof Result whole) {
+      if (results.size() >= MAX_RESULTS) {
+        results.clear();
       }
-      productLists.put(list.witness().couponId(), list.cached());
+      results.put(whole.subjectId(), whole.cached());
     } else if (result instanceof Row row) {
       CACHED_TABLES.stream()
           .filter(table -> table.rowType().isInstance(row))

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.internal.command.LimitReachedException;
 import io.orderingengine.internal.order.ledger.LedgerEntry;
 import io.orderingengine.internal.order.ledger.LedgerEntryId;
 import io.orderingengine.internal.order.ledger.PaymentLedger;
@@ -245,10 +246,17 @@ public final class LedgerPersistence {
     context().insert(Table.REPAYMENTS, row);
   }
 
-  /** Counts the new rows too. A pending refund is always stored, because the shop owes it. */
+  /**
+   * Counts the new rows too. A pending refund is always stored, because the shop owes it. Throws
+   * instead of rejecting, because a webhook acknowledges a rejection, and the provider must send
+   * the event again.
+   */
   private void requireRoom() {
     if (ledger.payments().size() + rows.size() > MAX_ROWS) {
-      throw new LedgerFullException(order.order().id(), MAX_ROWS);
+      throw new LimitReachedException(
+          ("order %s has reached the limit of %s payments and payment events, so this one was not"
+                  + " recorded: settle it with the provider, and use a new order for further payments")
+              .formatted(order.order().id(), MAX_ROWS));
     }
   }
 }

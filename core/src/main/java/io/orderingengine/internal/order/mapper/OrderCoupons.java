@@ -6,11 +6,11 @@ import io.orderingengine.internal.order.model.CustomerCoupon;
 import io.orderingengine.internal.order.model.Effects;
 import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.internal.rows.CouponIssuer;
 import io.orderingengine.internal.rows.CouponProductRows;
 import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.RowConverter;
 import io.orderingengine.spi.CouponClaimRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.IssuedCouponRow;
@@ -38,7 +38,7 @@ public final class OrderCoupons implements CustomerCoupon.Lookup {
     return new CustomerCoupon(
         issued.userId(),
         issued.status() == IssuedCouponStatus.USED,
-        RowConverter.effectiveExpiry(issued.expiredAt(), coupon),
+        CouponConverter.effectiveExpiry(issued.expiredAt(), coupon),
         CouponTermsEncoding.decode(coupon),
         scope);
   }

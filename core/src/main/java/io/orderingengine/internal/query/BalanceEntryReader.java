@@ -2,7 +2,7 @@ package io.orderingengine.internal.query;
 
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.internal.rows.RowConverter;
+import io.orderingengine.internal.rows.CouponConverter;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Row;
@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the rows of a balance's history, and recognises the entries of store credit. */
-public final class BalanceEntries {
+public final class BalanceEntryReader {
   private static final Set<BalanceEntryType> OF_CREDIT =
       Set.of(BalanceEntryType.TOP_UP, BalanceEntryType.WITHDRAWAL);
 
-  private BalanceEntries() {}
+  private BalanceEntryReader() {}
 
   public static List<BalanceEntry> of(List<BalanceHistoryRow> rows, StoreQueries queries) {
     List<BalanceHistoryRow> candidates =
@@ -41,7 +41,7 @@ public final class BalanceEntries {
             ? row.transactionType()
             : BalanceEntryType.STORE_CREDIT,
         Money.of(row.amount()),
-        RowConverter.issuedCouponId(row.issuedCouponId()),
+        CouponConverter.issuedCouponId(row.issuedCouponId()),
         row.createdAt(),
         order == null ? null : OrderId.of(order),
         row.reason());

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Hides the issued coupons whose claims were released, because their users no longer hold them. */
-public final class HeldCoupons {
-  private HeldCoupons() {}
+public final class HeldCouponReader {
+  private HeldCouponReader() {}
 
   public static @Nullable IssuedCouponRow orNull(
       @Nullable IssuedCouponRow row, StoreQueries queries) {
