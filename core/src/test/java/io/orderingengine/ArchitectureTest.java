@@ -10,14 +10,19 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Enforces the dependencies between packages that ARCHITECTURE.md describes. */
 @AnalyzeClasses(
@@ -30,6 +35,30 @@ class ArchitectureTest {
       "java\\.(time\\.(Clock|InstantSource)|util\\.(Date|\\w*Calendar|Timer|(concurrent|random)\\..*))";
   private static final String UNPREDICTABLE_METHODS =
       "java\\..*\\.(now|dateNow|nanoTime|currentTimeMillis|random|randomUUID|shuffle)\\(.*";
+
+  /** The subjects, each of which may depend only on those before it. */
+  private static final List<String> SUBJECTS =
+      List.of(
+          "user", "catalog", "coupon", "order", "balance", "erasure", "event", "report", "bulk");
+
+  /**
+   * The commands and what they use. Within a subject, that is everything but the facades, readers
+   * and jobs, which have a gateway.
+   */
+  private static final DescribedPredicate<JavaClass> DECIDE =
+      resideInAPackage(ROOT + ".internal.engine.command")
+          .or(
+              resideInAnyPackage(
+                      SUBJECTS.subList(0, SUBJECTS.indexOf("event")).stream()
+                          .map(subject -> ROOT + ".internal." + subject + "..")
+                          .toArray(String[]::new))
+                  .and(describe("have no gateway", type -> !hasGateway(type))));
+
+  private static boolean hasGateway(JavaClass type) {
+    return type.getEnclosingClass().map(ArchitectureTest::hasGateway).orElse(false)
+        || type.getDirectDependenciesFromSelf().stream()
+            .anyMatch(each -> each.getTargetClass().getSimpleName().endsWith("Gateway"));
+  }
 
   /**
    * Returns a rule that lets a package depend only on the listed packages, the JDK, JSpecify, and
@@ -135,11 +164,38 @@ class ArchitectureTest {
       slices().matching(ROOT + ".internal.(*)..").should().beFreeOfCycles();
 
   @ArchTest
-  static final ArchRule commandsDoNotDependOnStore =
+  static final ArchRule subjectsDependOnlyOnEarlierOnes =
+      CompositeArchRule.of(
+          IntStream.range(0, SUBJECTS.size())
+              .mapToObj(
+                  later ->
+                      noClasses()
+                          .that()
+                          .resideInAnyPackage(
+                              Stream.concat(Stream.of("engine"), SUBJECTS.stream().limit(later))
+                                  .map(earlier -> ROOT + ".internal." + earlier + "..")
+                                  .toArray(String[]::new))
+                          .should()
+                          .dependOnClassesThat()
+                          .resideInAPackage(ROOT + ".internal." + SUBJECTS.get(later) + ".."))
+              .toList());
+
+  /** Without this rule, a gateway would exempt a class from those for {@link #DECIDE}. */
+  @ArchTest
+  static final ArchRule commandsHaveNoGateway =
       noClasses()
           .that()
-          .resideInAnyPackage(
-              ROOT + ".internal.command..", ROOT + ".internal.order..", ROOT + ".internal.rows")
+          .areAssignableTo(ROOT + ".internal.engine.command.Command")
+          .or()
+          .resideInAPackage(ROOT + ".internal.order.*")
+          .should()
+          .dependOnClassesThat()
+          .haveSimpleNameEndingWith("Gateway");
+
+  @ArchTest
+  static final ArchRule commandsDoNotDependOnStore =
+      noClasses()
+          .that(DECIDE)
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName(ROOT + ".spi.OrderingStore");
@@ -158,8 +214,10 @@ class ArchitectureTest {
   static final ArchRule queriesCannotStartCommands =
       noClasses()
           .that()
-          .resideInAnyPackage(
-              ROOT + ".internal.query", ROOT + ".internal.history", ROOT + ".internal.report")
+          .resideInAnyPackage(ROOT + ".internal.order.history", ROOT + ".internal.report")
+          .or()
+          .haveNameMatching(
+              ROOT + "\\.internal\\.[\\w.]*(Reader|Search|Scan|OrderFinder|FilteredPage)")
           .should()
           .transitivelyDependOnClassesThat()
           .haveSimpleName("CommandGateway");
@@ -167,9 +225,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule commandsUseNoClockOrRandomness =
       noClasses()
-          .that()
-          .resideInAnyPackage(
-              ROOT + ".internal.command..", ROOT + ".internal.order..", ROOT + ".internal.rows")
+          .that(DECIDE)
           .should()
           .dependOnClassesThat(nameMatching(UNPREDICTABLE_TYPES))
           .orShould()

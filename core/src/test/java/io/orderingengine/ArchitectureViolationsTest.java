@@ -51,37 +51,40 @@ class ArchitectureViolationsTest {
       eventPackageHasOnlyAllowedDependencies event ~.spi.OrderingStore.class
       reportPackageHasOnlyAllowedDependencies report ~.spi.OrderingStore.class
       spiPackageHasOnlyAllowedDependencies spi ~.internal.second.Target.class
-      internalPackageHasOnlyAllowedDependencies internal.command ~.OrderingEngine.class
+      internalPackageHasOnlyAllowedDependencies internal.engine.command ~.OrderingEngine.class
       packagesHaveNoCycles internal.first ~.internal.second.Target.class
       internalHasOneDirection internal.first.nested ~.internal.second.Target.class
-      commandsDoNotDependOnStore internal.command.order ~.spi.OrderingStore.class
+      commandsDoNotDependOnStore internal.order ~.spi.OrderingStore.class
       orderModelKnowsNoRows internal.order.model ~.spi.OrderRow.class
-      orderModelKnowsNoRows internal.order.model ~.internal.rows.DecisionContext.class
+      orderModelKnowsNoRows internal.order.model ~.internal.engine.command.DecisionContext.class
       orderModelKnowsNoRows internal.order.ledger ~.internal.order.mapper.LedgerPersistence.class
       commandsUseNoClockOrRandomness internal.order.model java.time.Instant.now()
-      commandsUseNoClockOrRandomness internal.command java.time.LocalDate.now()
-      commandsUseNoClockOrRandomness internal.command java.time.ZonedDateTime.now(java.time.ZoneOffset.UTC)
-      commandsUseNoClockOrRandomness internal.command java.time.chrono.IsoChronology.INSTANCE.dateNow()
-      commandsUseNoClockOrRandomness internal.command (java.util.function.Supplier<?>) java.time.Instant::now
-      commandsUseNoClockOrRandomness internal.command (Runnable) () -> java.time.Year.now()
-      commandsUseNoClockOrRandomness internal.command java.time.Clock.systemUTC()
-      commandsUseNoClockOrRandomness internal.command java.time.InstantSource.system()
-      commandsUseNoClockOrRandomness internal.command System.nanoTime()
-      commandsUseNoClockOrRandomness internal.command System.currentTimeMillis()
-      commandsUseNoClockOrRandomness internal.command new java.util.Date()
-      commandsUseNoClockOrRandomness internal.command java.util.Calendar.getInstance()
-      commandsUseNoClockOrRandomness internal.command new java.util.GregorianCalendar()
-      commandsUseNoClockOrRandomness internal.command Math.random()
-      commandsUseNoClockOrRandomness internal.command StrictMath.random()
-      commandsUseNoClockOrRandomness internal.command java.util.UUID.randomUUID()
-      commandsUseNoClockOrRandomness internal.command new java.util.Random()
-      commandsUseNoClockOrRandomness internal.command new java.util.SplittableRandom()
-      commandsUseNoClockOrRandomness internal.command new java.security.SecureRandom()
-      commandsUseNoClockOrRandomness internal.command java.util.random.RandomGeneratorFactory.getDefault()
-      commandsUseNoClockOrRandomness internal.command java.util.concurrent.ThreadLocalRandom.current()
-      commandsUseNoClockOrRandomness internal.command (Runnable) () -> java.util.Collections.shuffle(null)
-      queriesCannotStartCommands internal.query ~.internal.gateway.CommandGateway.class
-      queriesCannotStartCommands internal.report ~.internal.gateway.OrderGateway.class
+      commandsUseNoClockOrRandomness internal.engine.command java.time.LocalDate.now()
+      commandsUseNoClockOrRandomness internal.engine.command java.time.ZonedDateTime.now(java.time.ZoneOffset.UTC)
+      commandsUseNoClockOrRandomness internal.engine.command java.time.chrono.IsoChronology.INSTANCE.dateNow()
+      commandsUseNoClockOrRandomness internal.engine.command (java.util.function.Supplier<?>) java.time.Instant::now
+      commandsUseNoClockOrRandomness internal.engine.command (Runnable) () -> java.time.Year.now()
+      commandsUseNoClockOrRandomness internal.engine.command java.time.Clock.systemUTC()
+      commandsUseNoClockOrRandomness internal.engine.command java.time.InstantSource.system()
+      commandsUseNoClockOrRandomness internal.engine.command System.nanoTime()
+      commandsUseNoClockOrRandomness internal.engine.command System.currentTimeMillis()
+      commandsUseNoClockOrRandomness internal.engine.command new java.util.Date()
+      commandsUseNoClockOrRandomness internal.engine.command java.util.Calendar.getInstance()
+      commandsUseNoClockOrRandomness internal.engine.command new java.util.GregorianCalendar()
+      commandsUseNoClockOrRandomness internal.engine.command Math.random()
+      commandsUseNoClockOrRandomness internal.engine.command StrictMath.random()
+      commandsUseNoClockOrRandomness internal.engine.command java.util.UUID.randomUUID()
+      commandsUseNoClockOrRandomness internal.engine.command new java.util.Random()
+      commandsUseNoClockOrRandomness internal.engine.command new java.util.SplittableRandom()
+      commandsUseNoClockOrRandomness internal.engine.command new java.security.SecureRandom()
+      commandsUseNoClockOrRandomness internal.engine.command java.util.random.RandomGeneratorFactory.getDefault()
+      commandsUseNoClockOrRandomness internal.engine.command java.util.concurrent.ThreadLocalRandom.current()
+      commandsUseNoClockOrRandomness internal.engine.command (Runnable) () -> java.util.Collections.shuffle(null)
+      queriesCannotStartCommands internal.catalog ~.internal.engine.gateway.CommandGateway.class
+      queriesCannotStartCommands internal.report ~.internal.order.OrderGateway.class
+      subjectsDependOnlyOnEarlierOnes internal.engine ~.internal.user.EngineUsers.class
+      subjectsDependOnlyOnEarlierOnes internal.catalog ~.internal.order.OrderGateway.class
+      commandsHaveNoGateway internal.order.mapper ~.internal.engine.gateway.QueryGateway.class
       apiClassesAreFinal order null
       onlyEngineDependsOnInternalPackages order ~.internal.second.Target.class
       contractTestsUseNoInternalClasses contract ~.internal.second.Target.class
@@ -107,7 +110,7 @@ class ArchitectureViolationsTest {
         .mapToObj(
             i ->
                 new Violation(
-                    lines.get(i)[0], lines.get(i)[1], "Planted" + i + "x", lines.get(i)[2]))
+                    lines.get(i)[0], lines.get(i)[1], "Planted" + i + "Reader", lines.get(i)[2]))
         .toList();
   }
 

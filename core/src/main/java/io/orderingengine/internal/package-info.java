@@ -1,4 +1,6 @@
-/** The implementations of the public interfaces. */
+/**
+ * The implementation of the API, with one package for each subject. {@code ShopEngine} wires them.
+ */
 @NullMarked
 package io.orderingengine.internal;
 

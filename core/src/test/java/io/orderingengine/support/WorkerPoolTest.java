@@ -2,7 +2,7 @@ package io.orderingengine.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.internal.execution.ReliableExecutor;
+import io.orderingengine.internal.engine.execution.ReliableExecutor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

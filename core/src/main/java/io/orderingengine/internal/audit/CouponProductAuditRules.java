@@ -1,10 +1,10 @@
 package io.orderingengine.internal.audit;
 
 import io.orderingengine.coupon.CouponTerms;
+import io.orderingengine.internal.coupon.CouponProductRows;
+import io.orderingengine.internal.coupon.CouponTermsEncoding;
 import io.orderingengine.internal.order.model.CartPrice;
 import io.orderingengine.internal.order.model.Line;
-import io.orderingengine.internal.rows.CouponProductRows;
-import io.orderingengine.internal.rows.CouponTermsEncoding;
 import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.OrderItemRow;

@@ -3,7 +3,7 @@ package io.orderingengine.internal.audit;
 import io.orderingengine.audit.AuditReport;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.exception.DamagedRowException;
-import io.orderingengine.internal.execution.RetryPolicy;
+import io.orderingengine.internal.engine.execution.RetryPolicy;
 import io.orderingengine.internal.isolation.ReadableRows;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderLoader;

@@ -1,7 +1,7 @@
 package io.orderingengine.internal.report;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.internal.gateway.QueryGateway;
+import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.report.BalanceTotals;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.spi.BalanceSums;
@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the report of balances from the store's sums, or else from a scan. Thread-safe. */
-public record BalanceReportReader(QueryGateway reader, ReportDays period) {
-  public PeriodBalances read() {
+record BalanceReportReader(QueryGateway reader, ReportDays period) {
+  PeriodBalances read() {
     Map<Integer, List<BalanceSums>> byDay =
         sums().stream().collect(Collectors.groupingBy(BalanceSums::interval));
     Money opening = sum(byDay.getOrDefault(-1, List.of()).stream());

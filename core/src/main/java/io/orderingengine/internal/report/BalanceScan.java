@@ -19,7 +19,7 @@ import java.util.Map;
  * of entries, and one sum per day and type. The sums are unbounded, because ids need not follow the
  * order in which the money moved.
  */
-public record BalanceScan(ReportDays period) {
+record BalanceScan(ReportDays period) {
   private static final int CHUNK = 1_000;
 
   private record Group(int day, BalanceEntryType type) {
@@ -27,7 +27,7 @@ public record BalanceScan(ReportDays period) {
   }
 
   /** Scans all entries. The queries must share one snapshot. */
-  public List<BalanceSums> sums(StoreQueries queries) {
+  List<BalanceSums> sums(StoreQueries queries) {
     Map<Group, BigInteger> sums = new HashMap<>();
     List<BalanceHistoryRow> chunk = queries.chunk(Table.BALANCE_HISTORIES, 0, CHUNK);
     while (!chunk.isEmpty()) {

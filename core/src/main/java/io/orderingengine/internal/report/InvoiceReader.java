@@ -1,7 +1,7 @@
 package io.orderingengine.internal.report;
 
-import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.report.Invoice;
@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the invoices of a period, in {@link TimeSlices}, and those of orders. Thread-safe. */
-public record InvoiceReader(QueryGateway reader) {
+record InvoiceReader(QueryGateway reader) {
   /** An order's documents of one instant stay in their sequence. */
   private static final Comparator<Invoice> OLDEST_FIRST =
       Comparator.comparing(Invoice::issuedAt).thenComparing(each -> each.orderId().value());
 
-  public Stream<Invoice> of(ReportDays period) {
+  Stream<Invoice> of(ReportDays period) {
     return new TimeSlices<>(period, this::find).lines();
   }
 
@@ -44,7 +44,7 @@ public record InvoiceReader(QueryGateway reader) {
   }
 
   /** Returns the latest invoice of each order, all of which have had a shipment. */
-  public List<OpenInvoice> open(List<Order> orders, ZoneId zone) {
+  List<OpenInvoice> open(List<Order> orders, ZoneId zone) {
     Map<OrderId, Invoice> latest =
         documents(RowIds.of(orders, order -> order.id().value()))
             .filter(each -> each.type() == Invoice.Type.INVOICE)

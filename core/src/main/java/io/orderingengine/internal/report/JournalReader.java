@@ -1,6 +1,6 @@
 package io.orderingengine.internal.report;
 
-import io.orderingengine.internal.gateway.QueryGateway;
+import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.RowIds;
@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads the journal in {@link TimeSlices}. Thread-safe. */
-public record JournalReader(QueryGateway reader) {
-  public Stream<JournalLine> lines(ReportDays period) {
+record JournalReader(QueryGateway reader) {
+  Stream<JournalLine> lines(ReportDays period) {
     return new TimeSlices<>(period, this::find).lines();
   }
 

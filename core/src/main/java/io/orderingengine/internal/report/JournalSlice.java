@@ -1,8 +1,8 @@
 package io.orderingengine.internal.report;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Row;

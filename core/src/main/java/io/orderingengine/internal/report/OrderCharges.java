@@ -1,6 +1,6 @@
 package io.orderingengine.internal.report;
 
-import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.OrderFacts;
@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
  * revenue and the price of what the customer still has is unallocated. That includes refunded fees
  * and reductions, as in the store's sums, so their rows are not read.
  */
-public final class OrderCharges {
+final class OrderCharges {
   private OrderCharges() {}
 
   /** Returns the charges of each order that exists, over all days, by order id. */
-  public static Map<Long, Charges> ofOrders(RowIds ids, StoreQueries queries) {
+  static Map<Long, Charges> ofOrders(RowIds ids, StoreQueries queries) {
     return MoneyWalk.read(ids, OrderParts.NONE, queries).stream()
         .collect(
             Collectors.toMap(

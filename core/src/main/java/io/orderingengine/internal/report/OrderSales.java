@@ -1,6 +1,6 @@
 package io.orderingengine.internal.report;
 
-import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.ReturnedLine;

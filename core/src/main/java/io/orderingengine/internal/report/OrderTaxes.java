@@ -1,6 +1,6 @@
 package io.orderingengine.internal.report;
 
-import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** Derives what one order adds to the tax report, and when. */
-public final class OrderTaxes {
+final class OrderTaxes {
   static final OrderParts PARTS = OrderParts.TAX.and(OrderPart.REFUND_PARTS);
 
   private OrderTaxes() {}
@@ -33,7 +33,7 @@ public final class OrderTaxes {
   }
 
   /** Returns the tax in the orders' revenue, over all days, by order id. May omit zeros. */
-  public static Map<Long, Money> ofOrders(RowIds ids, StoreQueries queries) {
+  static Map<Long, Money> ofOrders(RowIds ids, StoreQueries queries) {
     Map<Long, Money> taxes = new HashMap<>();
     for (MoneyWalk walk : read(ids, queries)) {
       for (TaxTotals rate : afterSale(walk, (time, change) -> {}).rows()) {

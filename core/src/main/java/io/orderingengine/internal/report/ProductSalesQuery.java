@@ -2,8 +2,8 @@ package io.orderingengine.internal.report;
 
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.internal.gateway.QueryGateway;
-import io.orderingengine.internal.history.MoneyWalk;
+import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderParts;
@@ -32,7 +32,7 @@ import java.util.stream.LongStream;
  * ordered, and {@link OrderSales} replaces the part of each order that has changed. Single-use; not
  * thread-safe.
  */
-public final class ProductSalesQuery {
+final class ProductSalesQuery {
   private static final OrderSelection WITH_TAX =
       StoredOrder.SELECTION.and(OrderParts.TAX).expecting(OrderParts.TAX);
 
@@ -45,12 +45,12 @@ public final class ProductSalesQuery {
   private final ReportDays period;
   private final SalesRows rows = new SalesRows();
 
-  public ProductSalesQuery(QueryGateway reader, ReportDays period) {
+  ProductSalesQuery(QueryGateway reader, ReportDays period) {
     this.reader = reader;
     this.period = period;
   }
 
-  public ProductSales run() {
+  ProductSales run() {
     SalesSums sums =
         reader
             .read(queries -> Optional.ofNullable(queries.salesSums(period.start(), period.end())))

@@ -15,9 +15,9 @@ import java.util.List;
  *
  * @param bounds the start of each day, followed by the end of the last day
  */
-public record ReportDays(List<LocalDate> dates, List<Instant> bounds) {
+record ReportDays(List<LocalDate> dates, List<Instant> bounds) {
   /** Returns the days from {@code first} to {@code last}, inclusive, and checks the arguments. */
-  public static ReportDays of(LocalDate first, LocalDate last, ZoneId zone) {
+  static ReportDays of(LocalDate first, LocalDate last, ZoneId zone) {
     long days = ChronoUnit.DAYS.between(storable("first", first), storable("last", last)) + 1;
     if (days < 1 || days > PeriodTotals.MAX_DAYS) {
       throw new InvalidArgumentException(
@@ -49,11 +49,11 @@ public record ReportDays(List<LocalDate> dates, List<Instant> bounds) {
         : time.isAfter(Require.LAST) ? Require.LAST : time;
   }
 
-  public Instant start() {
+  Instant start() {
     return bounds.get(0);
   }
 
-  public Instant end() {
+  Instant end() {
     return bounds.get(dates.size());
   }
 
@@ -61,7 +61,7 @@ public record ReportDays(List<LocalDate> dates, List<Instant> bounds) {
    * Returns the index of the day that contains {@code time}. The index is out of range if the time
    * is outside the period.
    */
-  public int indexOf(Instant time) {
+  int indexOf(Instant time) {
     int found = Collections.binarySearch(bounds, time);
     int day = found < 0 ? -found - 2 : found;
     while (day + 1 < bounds.size() && bounds.get(day + 1).equals(time)) {

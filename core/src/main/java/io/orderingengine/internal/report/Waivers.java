@@ -16,17 +16,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sums the refunds without units that have lowered an amount due. */
-public final class Waivers {
+final class Waivers {
   private Waivers() {}
 
   /** Returns the waived amount of each order that has one, by order id. */
-  public static Map<Long, Money> ofOrders(RowIds orderIds, StoreQueries queries) {
+  static Map<Long, Money> ofOrders(RowIds orderIds, StoreQueries queries) {
     return among(queries.ofOrders(Table.REFUNDS, orderIds), queries)
         .collect(Collectors.toMap(RefundRow::orderId, Waivers::amount, Money::plus));
   }
 
   /** Returns the waived amount of every day. */
-  public static Map<LocalDate, Money> ofDays(ReportDays days, StoreQueries queries) {
+  static Map<LocalDate, Money> ofDays(ReportDays days, StoreQueries queries) {
     Map<LocalDate, Money> waived = new TreeMap<>();
     days.dates().forEach(date -> waived.put(date, Money.ZERO));
     among(queries.deductedRefunds(days.start(), days.end()), queries)

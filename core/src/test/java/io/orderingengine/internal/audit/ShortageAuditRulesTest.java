@@ -2,7 +2,7 @@ package io.orderingengine.internal.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.internal.rows.StockEditor;
+import io.orderingengine.internal.catalog.StockEditor;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.StockAdjustmentRow;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.rows.DecisionContext;
+import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.Table;
 import java.time.Instant;

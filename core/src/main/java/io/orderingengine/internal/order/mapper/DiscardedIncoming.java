@@ -2,10 +2,10 @@ package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.internal.catalog.IncomingStock;
+import io.orderingengine.internal.catalog.StockEditor;
+import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.internal.order.model.Effects;
-import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.IncomingStock;
-import io.orderingengine.internal.rows.StockEditor;
 import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;

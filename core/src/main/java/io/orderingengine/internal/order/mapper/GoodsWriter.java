@@ -1,11 +1,11 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.internal.order.model.ChangeType;
 import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.Line;
 import io.orderingengine.internal.order.model.SalesOrder;
 import io.orderingengine.internal.order.model.ShipmentLine;
-import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;

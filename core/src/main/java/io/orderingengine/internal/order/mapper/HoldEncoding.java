@@ -1,7 +1,7 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.internal.order.model.Holds;
-import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.Table;

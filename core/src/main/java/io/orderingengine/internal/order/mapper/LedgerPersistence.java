@@ -1,11 +1,11 @@
 package io.orderingengine.internal.order.mapper;
 
-import io.orderingengine.internal.command.LimitReachedException;
+import io.orderingengine.internal.engine.command.DecisionContext;
+import io.orderingengine.internal.engine.command.LimitReachedException;
 import io.orderingengine.internal.order.ledger.LedgerEntry;
 import io.orderingengine.internal.order.ledger.LedgerEntryId;
 import io.orderingengine.internal.order.ledger.PaymentLedger;
 import io.orderingengine.internal.order.ledger.ProviderPayment;
-import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.OrderChangeRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.OutsidePaymentRow;

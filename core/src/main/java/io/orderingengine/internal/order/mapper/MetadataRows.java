@@ -1,7 +1,7 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.internal.order.model.Metadata;
-import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.spi.OrderMetadataRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;

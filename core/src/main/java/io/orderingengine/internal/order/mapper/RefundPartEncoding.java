@@ -1,9 +1,9 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.internal.engine.command.DecisionContext;
+import io.orderingengine.internal.engine.command.ShopSetting;
 import io.orderingengine.internal.order.model.RefundPart;
 import io.orderingengine.internal.order.model.RefundParts;
-import io.orderingengine.internal.rows.DecisionContext;
-import io.orderingengine.internal.rows.ShopSetting;
 import io.orderingengine.spi.RefundPartRow;
 import io.orderingengine.spi.Table;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.internal.order.model.AmountsByRate;
 import io.orderingengine.internal.order.model.Goods;
 import io.orderingengine.internal.order.model.HeldTax;
 import io.orderingengine.internal.order.model.NoteAmounts;
-import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxRates;

@@ -1,8 +1,8 @@
 package io.orderingengine.internal.order.mapper;
 
+import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.internal.order.model.WriteOffs;
-import io.orderingengine.internal.rows.DecisionContext;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.Table;

@@ -1,0 +1,96 @@
+package io.orderingengine.internal.bulk;
+
+import io.orderingengine.bulk.BulkCommand;
+import io.orderingengine.bulk.BulkCommands;
+import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
+import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.internal.catalog.EngineCatalog;
+import io.orderingengine.internal.catalog.PriceList;
+import io.orderingengine.internal.coupon.EngineCoupons;
+import io.orderingengine.internal.engine.command.IdempotentCommand;
+import io.orderingengine.internal.engine.command.KeyedCommand;
+import io.orderingengine.internal.engine.gateway.BulkItem;
+import io.orderingengine.internal.engine.gateway.BulkJob;
+import io.orderingengine.internal.order.EnginePayments;
+import io.orderingengine.internal.order.OrderGateway;
+import io.orderingengine.internal.order.PaymentOperations;
+import io.orderingengine.internal.user.EngineUsers;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.support.Require;
+import io.orderingengine.user.NewUser;
+import io.orderingengine.user.User;
+import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+
+/** Validates the commands of bulk jobs like the single calls, and starts the jobs. */
+public final class EngineBulk implements BulkCommands {
+  private final OrderGateway orders;
+  private final PriceList prices;
+
+  public EngineBulk(OrderGateway orders) {
+    this.orders = orders;
+    prices = new PriceList(orders.reader());
+  }
+
+  public <I, T> void run(
+      Iterable<? extends I> items,
+      BiFunction<BulkCommands, I, BulkCommand<T>> command,
+      BiConsumer<I, Outcome<T>> onOutcome) {
+    Require.present("items", items);
+    Require.present("command", command);
+    Require.present("onOutcome", onOutcome);
+    BulkJob.<I, T>run(
+        orders.gateway(),
+        items,
+        item -> (BulkItem<?, T>) Require.present("command", command.apply(this, item)),
+        call -> onOutcome);
+  }
+
+  @Override
+  public BulkCommand<Product> addProduct(NewProduct product, String key) {
+    return keyed(EngineCatalog.addCommand(product), key);
+  }
+
+  @Override
+  public BulkCommand<ProductOption> changePrice(ProductOptionId id, Money price) {
+    return prices.byId(Require.present("id", id), EngineCatalog.validPrice(price));
+  }
+
+  @Override
+  public BulkCommand<ProductOption> changePriceBySku(String sku, Money price) {
+    return prices.bySku(Require.text("sku", sku, Require.TEXT), EngineCatalog.validPrice(price));
+  }
+
+  @Override
+  public BulkCommand<User> registerUser(NewUser user, String key) {
+    return keyed(EngineUsers.command(user), key);
+  }
+
+  @Override
+  public BulkCommand<IssuedCoupon> issueCoupon(CouponId couponId, UserId userId, String key) {
+    return keyed(EngineCoupons.issuing(couponId, userId), key);
+  }
+
+  @Override
+  public BulkCommand<Order> recordPayment(OrderId orderId, PaymentEvent event) {
+    return orders.inBulk(orderId, PaymentOperations.record(Require.present("event", event)));
+  }
+
+  @Override
+  public BulkCommand<Order> recordTransfer(OrderId orderId, String reference, Money amount) {
+    return orders.inBulk(orderId, EnginePayments.transfer(reference, amount));
+  }
+
+  private static <T> BulkCommand<T> keyed(IdempotentCommand<T> command, String key) {
+    return BulkItem.of(new KeyedCommand<>(command, Require.key(key)));
+  }
+}

@@ -1,5 +1,0 @@
-/** Group commit: the queue and its overload rules, the commit threads, and locked rows. */
-@NullMarked
-package io.orderingengine.internal.execution.group;
-
-import org.jspecify.annotations.NullMarked;

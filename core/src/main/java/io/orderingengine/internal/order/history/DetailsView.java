@@ -1,0 +1,84 @@
+package io.orderingengine.internal.order.history;
+
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.MetadataRows;
+import io.orderingengine.internal.order.mapper.OrderConverter;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
+import io.orderingengine.internal.order.mapper.RefundPartEncoding;
+import io.orderingengine.internal.order.model.Goods;
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.internal.order.model.RefundParts;
+import io.orderingengine.order.Exchange;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.OrderLine;
+import io.orderingengine.order.OrderTax;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.spi.Table;
+import io.orderingengine.value.Money;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Derives an order's {@link OrderDetails} from its rows. */
+public enum DetailsView {
+  FOR_CUSTOMER,
+  FOR_SHOP;
+
+  public OrderSelection selection() {
+    OrderParts common =
+        OrderParts.TAX.and(OrderPart.METADATA, OrderPart.SHIPMENTS, OrderPart.SUCCESSOR);
+    OrderParts parts = this == FOR_SHOP ? common.and(OrderPart.REASONS) : common;
+    return CreditNotes.FOR_ITEMIZED.and(parts).expecting(parts);
+  }
+
+  public OrderDetails of(LoadedOrder loaded, Order order) {
+    var notes = new CreditNotes(loaded);
+    OrderTax tax = notes.taxWithReductions();
+    OrderFacts facts = notes.order().facts();
+    RefundParts parts = RefundPartEncoding.decode(loaded);
+    TaxBreakdown sale = tax == null ? null : tax.order();
+    return new OrderDetails(
+        order,
+        lines(order, facts, parts, sale),
+        new MetadataRows(loaded.id(), loaded.get(Table.ORDER_METADATA)).decode().entries(),
+        loaded.shipments(),
+        loaded.exchanges(),
+        sale,
+        notes.list(tax),
+        Money.of(parts.refundableFee(facts)),
+        loaded.successor(),
+        this == FOR_SHOP ? OrderConverter.reasons(loaded.get(Table.ORDER_REASONS)) : List.of());
+  }
+
+  private static List<OrderLine> lines(
+      Order order, OrderFacts facts, RefundParts parts, @Nullable TaxBreakdown tax) {
+    Goods goods = facts.goods();
+    long[] refundable = parts.refundable(facts);
+    List<OrderLine> lines = new ArrayList<>();
+    for (int i = 0; i < order.items().size(); i++) {
+      OrderItem item = order.items().get(i);
+      long exchanged =
+          goods.exchanges().stream()
+              .filter(each -> each.returnedItemId() == item.id())
+              .mapToLong(Exchange::quantity)
+              .sum();
+      if (exchanged < item.quantity()) {
+        Money unitPrice = Money.of(goods.orderedLineOf(goods.lines().get(i)).price().perUnit());
+        lines.add(
+            new OrderLine(
+                item.id(),
+                item.optionId(),
+                item.name(),
+                item.quantity() - exchanged,
+                unitPrice,
+                tax == null ? null : tax.lines().get(i).percent(),
+                Money.of(refundable[i])));
+      }
+    }
+    return lines;
+  }
+}

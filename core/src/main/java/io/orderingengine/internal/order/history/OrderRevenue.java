@@ -1,0 +1,264 @@
+package io.orderingengine.internal.order.history;
+
+import io.orderingengine.internal.order.model.OrderFacts;
+import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderHistoryEntry;
+import io.orderingengine.order.OrderHistoryType;
+import io.orderingengine.report.Amounts;
+import io.orderingengine.report.Totals;
+import io.orderingengine.spi.OrderChangeRow;
+import io.orderingengine.spi.OrderRow;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.value.Money;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * Derives what one order adds to the totals, and when, from its history. Single-use; not
+ * thread-safe.
+ *
+ * <p>The money that an order holds counts once the order is paid or written off. Before that, only
+ * a negative amount counts. The sale of a written-off invoice is the most that it has held.
+ */
+final class OrderRevenue {
+  private static final Set<OrderHistoryType> REFUNDS =
+      EnumSet.of(
+          OrderHistoryType.REFUNDED,
+          OrderHistoryType.REFUND_SENT,
+          OrderHistoryType.REFUND_PAID_MANUALLY,
+          OrderHistoryType.STORE_CREDIT,
+          OrderHistoryType.STORE_CREDIT_WITHDRAWN,
+          OrderHistoryType.REFUND_FAILED,
+          OrderHistoryType.CANCELLED,
+          OrderHistoryType.EXPIRED,
+          OrderHistoryType.UNEXPLAINED);
+
+  private final HistoryRows rows;
+  private final List<OrderHistoryEntry> history;
+  private final OrderFacts order;
+  private final CollectedCredit collectedCredit;
+
+  /** The index of the payment that the store's sums count, or -1. */
+  private final int summed;
+
+  private Totals total = Totals.ZERO;
+  private Totals previous = Totals.ZERO;
+  private Amounts held = Amounts.ZERO;
+
+  /** The order's totals if it had never counted as a sale. They apply if it ends unpaid. */
+  private Totals unsold = Totals.ZERO;
+
+  private boolean hasEndedUnpaid;
+  private boolean isCancelled;
+  private Money storeCredit = Money.ZERO;
+
+  /** The store credit without that of duplicate and late payments, which were never a sale. */
+  private Money refundedAsCredit = Money.ZERO;
+
+  private boolean isPaid;
+  private boolean isWrittenOffInvoice;
+
+  OrderRevenue(HistoryRows rows, List<OrderHistoryEntry> history) {
+    this.rows = rows;
+    this.history = history;
+    order = rows.prefetched().stored().facts();
+    collectedCredit = new CollectedCredit(order.money());
+    isCancelled = order.isTopUp();
+    summed = OrderHistories.indexOfSale(history);
+  }
+
+  OrderAccount account() {
+    IntStream.range(0, history.size()).forEach(this::apply);
+    Money due = Money.of(order.amountDue());
+    boolean showsWriteOff =
+        history.stream().anyMatch(entry -> entry.type() == OrderHistoryType.WRITTEN_OFF);
+    return new OrderAccount(
+        order.id(),
+        total.sales().total(),
+        total.refunds().total(),
+        storeCredit,
+        total.chargebacks(),
+        total.recovered().total(),
+        total.net().total(),
+        Money.of(order.money().deducted()),
+        due,
+        showsWriteOff && rows.writeOffs().cover(order) ? due : Money.ZERO);
+  }
+
+  /** Receives the order's totals after the history entry with this index. */
+  interface Listener {
+    void accept(int index, Instant time, Totals totals);
+  }
+
+  /**
+   * Reports each change with its time, except the sale that {@link StoreQueries#paidSums} counts.
+   */
+  void afterSale(BiConsumer<Instant, Totals> changes) {
+    replay(
+        (index, time, totals) -> {
+          boolean pays = index == summed;
+          changes.accept(time, minus(totals, pays ? previous.plus(sale(price())) : previous));
+        });
+  }
+
+  /**
+   * Applies each entry, and reports the time at which it counts.
+   *
+   * <p>A change counts at the latest time by which the store can find the order, so that days
+   * always add up to their period. That is the entry's own time, unless a skewed clock or an import
+   * has moved the entry behind a step such as a shipment.
+   */
+  void replay(Listener listener) {
+    NavigableSet<Instant> times = rows.searchableTimes();
+    for (int i = 0; i < history.size(); i++) {
+      previous = total;
+      apply(i);
+      listener.accept(i, timeOf(i, times), total);
+    }
+  }
+
+  private Instant timeOf(int index, NavigableSet<Instant> times) {
+    OrderHistoryEntry entry = history.get(index);
+    if (entry.type() == OrderHistoryType.PAID && index != summed) {
+      return timeOfUndoneSale(index);
+    }
+    if (isWrittenOffInvoice && index == summed) {
+      return Objects.requireNonNull(rows.rows().payment().paidAt());
+    }
+    return times.isEmpty()
+        ? entry.time()
+        : Objects.requireNonNullElse(times.floor(entry.time()), times.first());
+  }
+
+  /** Returns the time at which the store's sums counted a sale, until a correction reopened it. */
+  private Instant timeOfUndoneSale(int index) {
+    long earlier =
+        history.stream()
+            .limit(index)
+            .filter(entry -> entry.type() == OrderHistoryType.PAID)
+            .count();
+    return rows.changes(OrderChangeRow.Kind.WAS_PAID)
+        .map(OrderChangeRow::createdAt)
+        .sorted()
+        .skip(earlier)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void apply(int index) {
+    OrderHistoryEntry entry = history.get(index);
+    held = held.plus(new Amounts(entry.balanceChange(), entry.providerChange()));
+    boolean isWithdrawn = entry.type() == OrderHistoryType.STORE_CREDIT_WITHDRAWN;
+    if (entry.type() == OrderHistoryType.STORE_CREDIT || isWithdrawn) {
+      Money credit = isWithdrawn ? Money.ZERO.minus(entry.amount()) : entry.amount();
+      storeCredit = storeCredit.plus(credit);
+      refundedAsCredit =
+          refundedAsCredit.plus(rows.creditsUnusablePayment(entry) ? Money.ZERO : credit);
+    }
+    isCancelled |=
+        entry.type() == OrderHistoryType.CANCELLED || entry.type() == OrderHistoryType.EXPIRED;
+    isWrittenOffInvoice |= !isPaid && !isCancelled && entry.type() == OrderHistoryType.WRITTEN_OFF;
+    isPaid &= entry.type() != OrderHistoryType.REOPENED;
+    if (!isPaid
+        && (entry.type() == OrderHistoryType.REOPENED
+            || entry.type() == OrderHistoryType.PAYMENT_CORRECTED)) {
+      total = unsold; // a written-off invoice counts again below, with what it still holds
+    }
+    if (entry.type() == OrderHistoryType.PAID) {
+      isPaid = true;
+      raiseSaleTo(index == summed ? price() : held);
+    } else if (isWrittenOffInvoice && !isPaid && !held.equals(loss())) {
+      raiseSaleTo(held.minus(loss()));
+    }
+    hasEndedUnpaid |=
+        entry.type() == OrderHistoryType.CANCELLED
+            && (!isPaid
+                || (order.goods().hasShippedUnits() && OrderHistories.wasPaidByReturn(history)));
+    Money collected = collectedCredit.changeBy(entry, held);
+    unsold = withNet(unsold, loss(), entry, collected);
+    total =
+        hasEndedUnpaid || total.orders() == 0 ? unsold : withNet(total, earned(), entry, collected);
+  }
+
+  /**
+   * After store credit, the shop keeps the provider's money, and owes it on the balance instead.
+   */
+  private Amounts earned() {
+    return held.plus(new Amounts(Money.ZERO.minus(refundedAsCredit), refundedAsCredit));
+  }
+
+  /** Returns the provider money lost beyond what was received, and what was collected for it. */
+  private Amounts loss() {
+    long lost = Math.max(0, -held.provider().amount());
+    long collected = isCancelled ? Math.max(0, Math.min(lost, held.balance().amount())) : 0;
+    return new Amounts(Money.of(collected), Money.of(-lost));
+  }
+
+  private Amounts price() {
+    return new Amounts(
+        Money.of(order.money().balancePart()), Money.of(order.money().providerPart()));
+  }
+
+  private void raiseSaleTo(Amounts amount) {
+    if (amount.total().compareTo(total.sales().total()) >= 0) {
+      total =
+          sale(amount).plus(withoutSale(total.refunds(), total.chargebacks(), total.recovered()));
+    }
+  }
+
+  /**
+   * Adds the refund, chargeback or recovery with which an entry leads to the given net revenue.
+   *
+   * @param collected the entry's change of the {@link CollectedCredit}
+   */
+  private static Totals withNet(
+      Totals before, Amounts net, OrderHistoryEntry entry, Money collected) {
+    Amounts change = net.minus(before.net());
+    Money chargebacks =
+        switch (entry.type()) {
+          case CHARGED_BACK -> entry.amount();
+          case PAYMENT_CORRECTED -> Money.of(Math.max(0, -change.provider().amount()));
+          case REINSTATED -> Money.ZERO.minus(entry.amount());
+          default -> Money.ZERO;
+        };
+    Amounts refunds =
+        Amounts.ZERO.minus(
+            REFUNDS.contains(entry.type()) ? change : new Amounts(collected, Money.ZERO));
+    Amounts recovered = change.plus(refunds).plus(new Amounts(Money.ZERO, chargebacks));
+    return before.plus(withoutSale(refunds, chargebacks, recovered));
+  }
+
+  private Totals sale(Amounts amount) {
+    OrderRow row = rows.rows().order();
+    long fee = Math.min(Objects.requireNonNullElse(row.feeAmount(), 0L), amount.total().amount());
+    return new Totals(
+        1,
+        amount,
+        Money.of(row.discountAmount()),
+        Money.of(fee),
+        Amounts.ZERO,
+        Money.ZERO,
+        Amounts.ZERO);
+  }
+
+  private static Totals withoutSale(Amounts refunds, Money chargebacks, Amounts recovered) {
+    return new Totals(0, Amounts.ZERO, Money.ZERO, Money.ZERO, refunds, chargebacks, recovered);
+  }
+
+  private static Totals minus(Totals one, Totals other) {
+    return new Totals(
+        one.orders() - other.orders(),
+        one.sales().minus(other.sales()),
+        one.discounts().minus(other.discounts()),
+        one.fees().minus(other.fees()),
+        one.refunds().minus(other.refunds()),
+        one.chargebacks().minus(other.chargebacks()),
+        one.recovered().minus(other.recovered()));
+  }
+}

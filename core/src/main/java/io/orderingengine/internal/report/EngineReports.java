@@ -1,0 +1,260 @@
+package io.orderingengine.internal.report;
+
+import io.orderingengine.balance.Balance;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.internal.event.DelayedEventsReader;
+import io.orderingengine.internal.order.OrderFinder;
+import io.orderingengine.internal.order.OrderSearch;
+import io.orderingengine.internal.order.ledger.RefundRetryState;
+import io.orderingengine.internal.order.mapper.LedgerConverter;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
+import io.orderingengine.internal.user.UserConverter;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.RecordedPaymentEvent;
+import io.orderingengine.report.Charges;
+import io.orderingengine.report.Invoice;
+import io.orderingengine.report.JournalLine;
+import io.orderingengine.report.OpenInvoice;
+import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.PeriodBalances;
+import io.orderingengine.report.PeriodTaxes;
+import io.orderingengine.report.PeriodTotals;
+import io.orderingengine.report.ProductSales;
+import io.orderingengine.report.Reports;
+import io.orderingengine.report.Shortage;
+import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
+import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.Require;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.Page;
+import io.orderingengine.value.PageRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The {@link Reports} implementation. Thread-safe.
+ *
+ * @param grace how long open payments keep an overdue order from expiring
+ */
+public record EngineReports(OrderFinder orders, Duration grace) implements Reports {
+  private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
+
+  /**
+   * How long an unpaid order must be past its deadline before it is reported as overdue. If
+   * maintenance is running, orders expire much sooner than this.
+   */
+  private static final Duration MAX_EXPIRY_DELAY = Duration.ofMinutes(5);
+
+  private static final PageRequest COUNT_PAGE = PageRequest.newestFirst(OpenWork.MAX_COUNT);
+
+  @Override
+  public PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone) {
+    return new TotalsQuery(reader(), ReportDays.of(first, last, zone)).run();
+  }
+
+  @Override
+  public PeriodTaxes taxes(LocalDate first, LocalDate last, ZoneId zone) {
+    ReportDays days = ReportDays.of(first, last, zone);
+    return new TotalsQuery(reader(), days).taxes();
+  }
+
+  @Override
+  public ProductSales salesByProduct(LocalDate first, LocalDate last, ZoneId zone) {
+    return new ProductSalesQuery(reader(), ReportDays.of(first, last, zone)).run();
+  }
+
+  @Override
+  public Stream<Invoice> invoices(LocalDate first, LocalDate last, ZoneId zone) {
+    return new InvoiceReader(reader()).of(ReportDays.of(first, last, zone));
+  }
+
+  @Override
+  public boolean hasTaxRates() {
+    return reader().read(TotalsQuery::hasRates);
+  }
+
+  @Override
+  public Map<LocalDate, Money> waived(LocalDate first, LocalDate last, ZoneId zone) {
+    ReportDays days = ReportDays.of(first, last, zone);
+    return reader().read(queries -> Waivers.ofDays(days, queries));
+  }
+
+  @Override
+  public Map<OrderId, Money> waived(Collection<OrderId> orderIds) {
+    return byOrder(orderIds, Waivers::ofOrders, Money.ZERO);
+  }
+
+  @Override
+  public Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone) {
+    return new TotalsQuery(reader(), ReportDays.of(first, last, zone)).charges();
+  }
+
+  @Override
+  public Map<OrderId, Charges> charges(Collection<OrderId> orderIds) {
+    return byOrder(orderIds, OrderCharges::ofOrders, Charges.ZERO);
+  }
+
+  @Override
+  public Map<OrderId, Money> netTax(Collection<OrderId> orderIds) {
+    return byOrder(orderIds, OrderTaxes::ofOrders, Money.ZERO);
+  }
+
+  @Override
+  public PeriodBalances balances(LocalDate first, LocalDate last, ZoneId zone) {
+    return new BalanceReportReader(reader(), ReportDays.of(first, last, zone)).read();
+  }
+
+  @Override
+  public Stream<JournalLine> journal(LocalDate first, LocalDate last, ZoneId zone) {
+    return new JournalReader(reader()).lines(ReportDays.of(first, last, zone));
+  }
+
+  @Override
+  public Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds) {
+    return byOrder(orderIds, EngineReports::eventsOf, List.of());
+  }
+
+  @Override
+  public List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
+    ReportDays days = ReportDays.of(first, last, zone);
+    RowIds ids = reader().read(queries -> queries.ordersWithMovements(days.start(), days.end()));
+    return LongStream.of(ids.toArray()).mapToObj(OrderId::of).toList();
+  }
+
+  private static Map<Long, List<RecordedPaymentEvent>> eventsOf(RowIds ids, StoreQueries queries) {
+    return OrderLoader.loadAll(
+            ids, OrderSelection.of(OrderParts.LEDGER.and(OrderPart.CHANGES)), queries)
+        .stream()
+        .collect(
+            Collectors.toMap(
+                LoadedOrder::id, order -> order.derive(() -> LedgerConverter.movements(order))));
+  }
+
+  private <V> Map<OrderId, V> byOrder(
+      Collection<OrderId> orderIds, BiFunction<RowIds, StoreQueries, Map<Long, V>> query, V none) {
+    RowIds ids = OrderFinder.idsOf(orderIds);
+    Map<Long, V> found =
+        ids.isEmpty() ? Map.of() : reader().read(queries -> query.apply(ids, queries));
+    Map<OrderId, V> ordered = new LinkedHashMap<>();
+    orderIds.forEach(id -> ordered.put(id, found.getOrDefault(id.value(), none)));
+    return Collections.unmodifiableMap(ordered);
+  }
+
+  @Override
+  public Money waived(OrderId orderId) {
+    return waived(List.of(Require.present("orderId", orderId))).getOrDefault(orderId, Money.ZERO);
+  }
+
+  private QueryGateway reader() {
+    return orders.reader();
+  }
+
+  @Override
+  public OpenWork openWork() {
+    return new OpenWork(
+        stuckRefunds(COUNT_PAGE).items().size(),
+        reversedOrders(COUNT_PAGE).items().size(),
+        overdueOrders(COUNT_PAGE).items().size(),
+        shortages(COUNT_PAGE).items().size(),
+        deadLetters(COUNT_PAGE).items().size(),
+        refundedUnshippedOrders(COUNT_PAGE).items().size(),
+        strandedBalances(COUNT_PAGE).items().size());
+  }
+
+  @Override
+  public Page<Balance> strandedBalances(PageRequest request) {
+    return reader()
+        .page(
+            request,
+            StoreQueries::strandedBalances,
+            QueryGateway::position,
+            UserConverter::balance);
+  }
+
+  @Override
+  public Page<PendingRefund> stuckRefunds(PageRequest request) {
+    Instant now = reader().now();
+    Instant old = storable(now.minus(MAX_REFUND_AGE));
+    return reader()
+        .page(
+            request,
+            (queries, keyset) ->
+                queries.stuckRepayments(old, RefundRetryState.MAX_ATTEMPTS, keyset),
+            QueryGateway::position,
+            row -> LedgerConverter.pendingRefund(row, now));
+  }
+
+  @Override
+  public Page<Order> reversedOrders(PageRequest request) {
+    return orders.pageOfStored(request, OrderSearch::reversed);
+  }
+
+  @Override
+  public Page<Order> refundedUnshippedOrders(PageRequest request) {
+    return orders.pageOfStored(request, OrderSearch::refundedUnshipped);
+  }
+
+  @Override
+  public Page<Order> unpaidInvoices(PageRequest request) {
+    return orders.pageOfStored(request, OrderSearch::unpaidInvoices);
+  }
+
+  @Override
+  public Page<OpenInvoice> openInvoices(ZoneId zone, PageRequest request) {
+    Require.present("zone", zone);
+    Page<Order> page = orders.pageOfStored(request, OrderSearch::openInvoices);
+    return new Page<>(new InvoiceReader(reader()).open(page.items(), zone), page.next());
+  }
+
+  @Override
+  public Page<Order> overdueOrders(PageRequest request) {
+    Instant time = storable(reader().now().minus(MAX_EXPIRY_DELAY));
+    Instant withOpenPayments = storable(time.minus(grace));
+    return orders.pageOfStored(
+        request, (queries, keyset) -> OrderSearch.overdue(time, withOpenPayments, queries, keyset));
+  }
+
+  private static Instant storable(Instant time) {
+    return time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time;
+  }
+
+  @Override
+  public Page<Shortage> shortages(PageRequest request) {
+    return reader()
+        .page(request, StoreQueries::shortages, QueryGateway::position, EngineReports::shortage);
+  }
+
+  private static Shortage shortage(ProductOptionRow option) {
+    return new Shortage(
+        ProductOptionId.of(option.id()),
+        Objects.requireNonNullElse(option.itemName(), option.optionValue()),
+        Objects.requireNonNull(option.shortage()),
+        Objects.requireNonNullElse(option.countedAt(), option.modifiedAt()));
+  }
+
+  @Override
+  public Page<DelayedEvents> deadLetters(PageRequest request) {
+    return new DelayedEventsReader(reader()).page(request, StoreQueries::deadLetters);
+  }
+}
