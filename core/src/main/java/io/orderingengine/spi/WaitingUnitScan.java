@@ -1,5 +1,6 @@
 package io.orderingengine.spi;
 
+import io.orderingengine.support.StockLack;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.value.Position;
 import java.util.ArrayList;
@@ -73,9 +74,10 @@ record WaitingUnitScan(StoreQueries queries) {
    * @param unseen the ids of the items in question, or null for all items
    */
   private void addNewest(
-      long option, long lack, @Nullable Set<Long> unseen, List<WaitingUnits> waiting) {
+      long option, long lacking, @Nullable Set<Long> unseen, List<WaitingUnits> waiting) {
+    var lack = new StockLack(lacking);
     var next = new Keyset(/* newestFirst= */ true, null, FIRST_PAGE);
-    while (lack > 0 && (unseen == null || !unseen.isEmpty())) {
+    while (lack.rest() > 0 && (unseen == null || !unseen.isEmpty())) {
       List<OrderItemRow> items = queries.orderItems(option, next);
       Map<Long, OrderRows> orders = new HashMap<>();
       queries
@@ -83,11 +85,10 @@ record WaitingUnitScan(StoreQueries queries) {
           .forEach(order -> orders.put(order.order().id(), order));
       for (OrderItemRow item : items) {
         OrderRows order = orders.get(item.orderId());
-        long units = order == null ? 0 : Math.min(lack, order.reserved(item));
+        long units = order == null ? 0 : lack.take(order.reserved(item));
         if ((unseen == null || unseen.remove(item.id())) && units > 0) {
           waiting.add(new WaitingUnits(item.orderId(), option, units));
         }
-        lack -= units;
       }
       if (items.size() < next.limit()) {
         return;

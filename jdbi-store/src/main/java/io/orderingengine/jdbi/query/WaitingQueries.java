@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.query;
 
+import io.orderingengine.support.StockLack;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
@@ -79,7 +80,7 @@ record WaitingQueries(SelectRunner runner) {
   }
 
   /**
-   * Returns a table {@code x} of the unshipped orders that do not wait. It must drive the join: as
+   * Returns a table {@code x} of the unshipped orders that do not wait. Its window is {@link StockLack} in SQL. It must drive the join: as
    * a condition, H2 would compute the window again for each order.
    */
   String notWaiting() {
@@ -146,15 +147,14 @@ record WaitingQueries(SelectRunner runner) {
             List.of(optionId, optionId, since, limit),
             (row, context) -> new Item(row.getLong(1), row.getLong(2), row.getLong(3)));
     List<WaitingUnits> waiting = new ArrayList<>();
-    long lack = items.isEmpty() ? 0 : items.get(0).lack();
-    for (int i = 0; i < items.size() && lack > 0; i++) {
+    var lack = new StockLack(items.isEmpty() ? 0 : items.get(0).lack());
+    for (int i = 0; i < items.size() && lack.rest() > 0; i++) {
       Item item = items.get(i);
-      waiting.add(new WaitingUnits(item.orderId(), optionId, Math.min(lack, item.units())));
-      lack -= item.units();
+      waiting.add(new WaitingUnits(item.orderId(), optionId, lack.take(item.units())));
     }
     // If more was sold in between, a doubled limit catches up.
-    return lack > 0 && items.size() == limit
-        ? newest(lackFrom, optionId, 2 * limit + lack, since)
+    return lack.rest() > 0 && items.size() == limit
+        ? newest(lackFrom, optionId, 2 * limit + lack.rest(), since)
         : waiting;
   }
 }
