@@ -5,7 +5,8 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 
 /**
- * The user's balance is less than the amount to pay or withdraw.
+ * The user's balance is less than the amount to pay or withdraw. For a card order, call {@code
+ * place} instead of {@code checkout}, and {@code quotePlace} instead of {@code quote}.
  *
  * @param userId the owner of the balance
  * @param required the amount to pay or withdraw
@@ -25,7 +26,9 @@ public record InsufficientBalance(UserId userId, Money required, Money available
 
   @Override
   public String message() {
-    return "User %s has %s available, but %s is needed; ask for less, or top the balance up."
+    return ("User %s has %s available, but %s is needed. For a card order, call place instead of"
+            + " checkout, and quotePlace instead of quote. Otherwise, ask for less, or top the"
+            + " balance up.")
         .formatted(userId, available, required);
   }
 }

@@ -88,11 +88,11 @@ final class MistakeWarningsTest {
   }
 
   @Test
-  void customerWithoutBalanceReadsNoAdviceForDevelopers() {
+  void checkoutWithoutBalanceNamesTheCallsForCardOrders() {
     try (var shop = TestShop.open()) {
       Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 1).id(), 1);
       assertThat(shop.engine().orders().checkout(cart).rejection().orElseThrow().message())
-          .endsWith("but 5 is needed; ask for less, or top the balance up.");
+          .contains("but 5 is needed.", "place instead of checkout", "quotePlace instead of quote");
     }
   }
 
