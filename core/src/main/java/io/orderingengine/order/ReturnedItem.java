@@ -47,7 +47,12 @@ public record ReturnedItem(
     return new ReturnedItem(optionId, quantity, true, Money.ZERO);
   }
 
-  /** Creates a returned item whose units are not restocked, because they are lost or damaged. */
+  /**
+   * Creates a returned item whose units are not restocked, because they are lost or damaged.
+   *
+   * <p>For unshipped units of an option that has a shortage or incoming units, see
+   * docs/operations/stock.md#units-that-are-not-restocked.
+   */
   public static ReturnedItem discarded(ProductOptionId optionId, long quantity) {
     return new ReturnedItem(optionId, quantity, false, Money.ZERO);
   }

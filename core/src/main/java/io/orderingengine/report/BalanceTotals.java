@@ -69,7 +69,10 @@ public final class BalanceTotals {
     return refunds;
   }
 
-  /** Returns the money that orders have taken from balances, even if they are still unpaid. */
+  /**
+   * Returns the money that orders have taken from balances, even if they are still unpaid, and the
+   * collected chargebacks of top-ups.
+   */
   public Money spent() {
     return spent;
   }

@@ -55,8 +55,13 @@ public interface Users {
    * for accounting. Orders that the same person placed as another user, such as a guest, are not
    * affected.
    *
+   * <p>In the histories of orders and of the stock, those texts become {@code erased}. The other
+   * side of a transfer between balances belongs to the other user, and stays.
+   *
    * <p>The call takes several commits, so repeat it if it throws. For a user who is already erased,
-   * it only clears the texts, and is not rejected.
+   * it only clears the texts, and is not rejected. On H2, the call throws an {@link
+   * IllegalStateException} in a transaction above READ COMMITTED, whose snapshot could hide newer
+   * metadata.
    *
    * <p>An erased user gets no metadata, store credit or transfer until {@link #change} gives her a
    * name. Other money that reaches her balance is {@linkplain
