@@ -35,6 +35,10 @@ public final class Delivery {
   /**
    * Sets the number of threads that call the handler, from 2 to 1,000. The default is 8. A quarter
    * of the threads (at least one thread) are reserved for retries.
+   *
+   * <p>A call that has timed out and ignores its interrupt no longer counts towards this number,
+   * and can overlap with its own retry. If 100 first attempts hang in that way, the delivery of new
+   * events pauses. If 100 retries hang, the retries pause.
    */
   public Delivery threads(int threads) {
     Require.within(2, MAX_THREADS, "threads", threads);
@@ -54,6 +58,11 @@ public final class Delivery {
    * Sets the number of attempts before an event becomes a dead letter. The default is 20. Retries
    * use exponential backoff, doubling from one second up to one hour, so 20 attempts take about 8
    * hours.
+   *
+   * <p>Once deliveries succeed again, other events that failed for the same reason are retried
+   * without waiting for their next scheduled attempt. Such an extra retry does not count as an
+   * attempt. If it fails, it is repeated after a minute, and that pause doubles until the next
+   * attempt.
    */
   public Delivery attempts(int attempts) {
     Require.within(1, MAX_ATTEMPTS, "attempts", attempts);

@@ -20,6 +20,15 @@ import java.util.Optional;
  * backoff. After the last attempt, the event and the events that it blocks become dead letters,
  * which are kept until they are {@linkplain #retry retried} manually.
  *
+ * <p>During an upgrade or after a rollback, a process can find an event whose type or subtype only
+ * a newer version has. With the JDBI store, the events of the same order or other subject wait for
+ * a newer process, and all other events are delivered. {@link #waiting} counts the waiting events,
+ * which do not become dead letters.
+ *
+ * <p>A command writes events if they were switched on when the command began. If the command joins
+ * a transaction at REPEATABLE READ or above, the time of that transaction's snapshot counts
+ * instead.
+ *
  * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface Events {
