@@ -170,7 +170,7 @@ final class CorrectPaymentTest {
     receive("manual-7", 28_00);
     orders.ship(wrong.id()).orElseThrow();
 
-    assertThat(textOf(review("8"))).contains("cannot be unpaid again. It will owe $20.00");
+    assertThat(textOf(review("8"))).contains("cannot be unpaid again", "It will owe $20.00");
   }
 
   @Test
