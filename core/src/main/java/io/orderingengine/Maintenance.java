@@ -17,8 +17,8 @@ import java.util.List;
  * }</pre>
  *
  * <p>The engine starts its tasks five seconds after it was built, unless its maintenance is
- * {@linkplain OrderingEngineBuilder#manualMaintenance manual}. It does not start a task that
- * {@link #runOnce} has run within the last minute.
+ * {@linkplain OrderingEngineBuilder#manualMaintenance manual}. It does not start a task that {@link
+ * #runOnce} has run within the last minute.
  *
  * <p>On a replica or a frozen database, or with a database user who may only read, the engine
  * starts no task. The tasks start about a minute after the database accepts writes.

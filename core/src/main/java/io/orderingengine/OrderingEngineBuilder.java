@@ -190,7 +190,8 @@ public final class OrderingEngineBuilder {
    * placed.
    *
    * <p>With {@code true}, do not repeat a refund from the provider's dashboard in the engine. The
-   * provider has paid all of it, and the engine would add the balance's share. See docs/reference/rules.md#repeating-a-dashboard-refund.
+   * provider has paid all of it, and the engine would add the balance's share. See
+   * docs/reference/rules.md#repeating-a-dashboard-refund.
    */
   public OrderingEngineBuilder sharedRefunds(boolean shared) {
     sharesRefunds = shared;

@@ -1,7 +1,7 @@
 package io.orderingengine.spi;
 
-import io.orderingengine.support.StockLack;
 import io.orderingengine.exception.StoreConflictException;
+import io.orderingengine.support.StockLack;
 import io.orderingengine.value.Position;
 import java.util.ArrayList;
 import java.util.HashMap;

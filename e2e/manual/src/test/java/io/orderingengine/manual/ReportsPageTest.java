@@ -13,6 +13,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Charges;
+import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTaxes;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,10 +109,24 @@ final class ReportsPageTest {
     ZoneId seoul = ZoneId.of("Asia/Seoul");
     PeriodTotals month = engine.reports().totals(first, first.plusDays(30), seoul);
     Money revenue = month.total().net().total();
-    Money cardSalesOfFirstDay = month.days().get(0).totals().sales().provider();
+    Money byCardOrTransfer = month.days().get(0).totals().sales().provider(); // on the first day
     // end::totals[]
-    assertThat(List.of(revenue, cardSalesOfFirstDay))
+    assertThat(List.of(revenue, byCardOrTransfer))
         .containsExactly(Money.of(12_000), Money.of(15_000));
+  }
+
+  @Test
+  void journalAddsUpToTheRevenue() {
+    ZoneId zone = ZoneId.of("Asia/Seoul");
+    YearMonth month = YearMonth.from(order.createdAt().atZone(zone));
+    // tag::monthsJournal[]
+    List<JournalLine> lines =
+        engine.reports().journal(month.atDay(1), month.atEndOfMonth(), zone).toList();
+    Money netSales = lines.stream().map(JournalLine::netSales).reduce(Money.ZERO, Money::plus);
+    // end::monthsJournal[]
+    assertThat(netSales).isEqualTo(Money.of(12_000));
+    assertThat(lines)
+        .anyMatch(line -> line.toString().contains("heldByOrders=4000, netSales=-4000"));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi.query;
 
-import io.orderingengine.support.StockLack;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
@@ -9,6 +8,7 @@ import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.WaitingUnits;
+import io.orderingengine.support.StockLack;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,8 +80,9 @@ record WaitingQueries(SelectRunner runner) {
   }
 
   /**
-   * Returns a table {@code x} of the unshipped orders that do not wait. Its window is {@link StockLack} in SQL. It must drive the join: as
-   * a condition, H2 would compute the window again for each order.
+   * Returns a table {@code x} of the unshipped orders that do not wait. Its window is {@link
+   * StockLack} in SQL. It must drive the join: as a condition, H2 would compute the window again
+   * for each order.
    */
   String notWaiting() {
     return ("(SELECT w.order_id FROM (SELECT i.order_id, %1$s AS units, %2$s AS lack,"

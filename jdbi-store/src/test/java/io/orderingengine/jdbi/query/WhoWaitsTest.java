@@ -40,7 +40,10 @@ class WhoWaitsTest {
         int mixed = 0;
         for (int round = 0; round < 20; round++) {
           for (ProductOptionId option : options) {
-            engine.catalog().setStockLevel(option, random.nextInt(30), random.nextInt(9), null).orElseThrow();
+            engine
+                .catalog()
+                .setStockLevel(option, random.nextInt(30), random.nextInt(9), null)
+                .orElseThrow();
           }
           mixed += compare(store.queries()) ? 1 : 0;
         }
@@ -53,13 +56,16 @@ class WhoWaitsTest {
   private static List<ProductOptionId> sell(OrderingEngine engine, Random random) {
     var shop = ShopFixtures.over(engine);
     UserId ada = shop.user("Ada", 1_000).id();
-    List<ProductOptionId> options = List.of(shop.product("LP", 1, 99).id(), shop.product("CD", 1, 99).id());
+    List<ProductOptionId> options =
+        List.of(shop.product("LP", 1, 99).id(), shop.product("CD", 1, 99).id());
     for (int i = 0; i < 20; i++) {
       ProductOptionId first = options.get(i % 2);
       Checkout cart = Checkout.by(ada).item(first, 1 + random.nextInt(3));
       cart = i % 3 == 0 ? cart.item(options.get(1 - i % 2), 1) : cart;
       OrderId id =
-          (i % 5 == 4 ? engine.orders().place(cart) : engine.orders().checkout(cart)).orElseThrow().id();
+          (i % 5 == 4 ? engine.orders().place(cart) : engine.orders().checkout(cart))
+              .orElseThrow()
+              .id();
       if (i % 5 == 1) {
         engine.orders().ship(id, NewShipment.of(first, 1), "parcel-" + i).orElseThrow();
       } else if (i % 10 == 2) {
