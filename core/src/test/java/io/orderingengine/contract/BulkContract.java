@@ -83,7 +83,7 @@ public abstract class BulkContract extends StoreContract {
   void eachProductHasItsOwnOutcomeAndKey() {
     List<String> lines = List.of("A/1", "/2", "A/3", "B/4", "B/4", "C/4", "D/", "E/5");
     BiFunction<BulkCommands, String, BulkCommand<Product>> add =
-        (bulk, line) -> bulk.addProduct(product(line.split("/")[0]), line.split("/", -1)[1]);
+        (bulk, line) -> bulk.addProduct(product(line.split("/", -1)[0]), line.split("/", -1)[1]);
 
     List<Outcome<Product>> first = run(engine, lines, add);
     reopen();

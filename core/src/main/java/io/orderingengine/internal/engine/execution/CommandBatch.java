@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Commands of one class that run as a single command, so that every execution gives them one read
@@ -138,7 +136,7 @@ public final class CommandBatch<T> implements ReadBackCommand<List<Optional<Outc
   @Override
   public List<Optional<Outcome<T>>> read(StoreQueries queries, long resultId, Instant now) {
     List<Decision.AcceptAndRead<T>> unread =
-        decisions.stream().flatMap(each -> Stream.ofNullable(toRead(each))).toList();
+        decisions.stream().flatMap(each -> toRead(each).stream()).toList();
     Map<Long, T> results =
         unread.isEmpty()
             ? Map.of()
@@ -150,14 +148,15 @@ public final class CommandBatch<T> implements ReadBackCommand<List<Optional<Outc
     if (decision instanceof Decision.Undecided) {
       return Optional.empty();
     }
-    Decision<T> read = toRead(decision);
-    long id = read == null ? 0 : read.resultId();
+    long id = toRead(decision).map(Decision::resultId).orElse(0L);
     return Optional.of(decision.outcome(query -> requireVisible(results.get(id)), () -> now));
   }
 
-  private static <T> Decision.@Nullable AcceptAndRead<T> toRead(Decision<T> decision) {
+  private static <T> Optional<Decision.AcceptAndRead<T>> toRead(Decision<T> decision) {
     Decision<T> accepted =
         decision instanceof Decision.Replay<T> replay ? replay.accepted() : decision;
-    return accepted instanceof Decision.AcceptAndRead<T> read ? read : null;
+    return accepted instanceof Decision.AcceptAndRead<T> read
+        ? Optional.of(read)
+        : Optional.empty();
   }
 }
