@@ -126,7 +126,10 @@ public interface OrderingEngine extends AutoCloseable {
    *
    * <p>Each item has its own outcome, and a rejected item stops no other. Items that concern the
    * same row take effect in the input's sequence. If {@code command} throws an {@link
-   * IllegalArgumentException}, that item is rejected with {@link InvalidItem}. So is an item whose stored rows are damaged, or whose order has reached its limit of payments. Products, options and stock levels are read after their commit, so two prices for one option can both show the later one.
+   * IllegalArgumentException}, that item is rejected with {@link InvalidItem}. So is an item whose
+   * stored rows are damaged, or whose order has reached its limit of payments. Products, options
+   * and stock levels are read after their commit, so two prices for one option can both show the
+   * later one.
    *
    * <p>The job takes up to 500 items at a time from the input, and commits them together, so its
    * memory does not grow with the input. Both functions run on the calling thread, and may call the
@@ -139,7 +142,8 @@ public interface OrderingEngine extends AutoCloseable {
    * until then.
    *
    * @param items the input, which is read once
-   * @param command returns an item's command; for commands with another type of result, run another job
+   * @param command returns an item's command; for commands with another type of result, run another
+   *     job
    * @param onOutcome receives each item with its outcome, after its commit and in the input's
    *     sequence. Count these calls to show the progress
    */
