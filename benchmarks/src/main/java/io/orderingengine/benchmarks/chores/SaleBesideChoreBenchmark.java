@@ -107,8 +107,8 @@ public class SaleBesideChoreBenchmark {
             IntStream.range(0, OPTIONS).mapToObj(i -> StockLine.of("" + i, onHand)).toList();
         engine.catalog().setStockLevels(lines, null).values().forEach(Outcome::orElseThrow);
       } else {
-        Stream<UUID> keys = Stream.generate(UUID::randomUUID).takeWhile(key -> isChoreTurn());
-        Iterable<UUID> untilTurnEnds = keys::iterator;
+        Iterable<UUID> untilTurnEnds =
+            () -> Stream.generate(UUID::randomUUID).takeWhile(key -> isChoreTurn()).iterator();
         engine.inBulk(
             untilTurnEnds,
             (bulk, key) -> bulk.registerUser(NewUser.named("Bob"), key.toString()),

@@ -169,11 +169,14 @@ final class RecordTransferTest {
   }
 
   @Test
-  void idOfAnotherKindOfPaymentNeedsAConfirmation() throws Exception {
+  void idOfAnotherKindOfPaymentIsRefusedWithAWayOut() throws Exception {
     Order paid = shop.payByCard(cart, "SEPA-7");
 
-    assertThat(textOf(shop.review(form(first), "bankReference", "SEPA-7")))
-        .contains("Order " + paid.id() + " already has a payment “SEPA-7”");
+    assertThat(textOf(record(first, "SEPA-7", "11.90")))
+        .contains(
+            "Nothing was changed",
+            "Order " + paid.id() + " already has a payment “SEPA-7”",
+            "leave the field empty");
     assertThat(shop.find(first)).isEqualTo(first);
   }
 

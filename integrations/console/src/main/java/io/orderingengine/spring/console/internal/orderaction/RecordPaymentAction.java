@@ -5,6 +5,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
 import io.orderingengine.payment.ConflictingPaymentEvent;
+import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.Transfer;
 import io.orderingengine.spring.console.internal.action.ActionResult;
@@ -103,8 +104,14 @@ public record RecordPaymentAction(OrderForm form, PageContext context, Payments 
     throw new InvalidInputException(REFERENCE, context.translate(Message.REFERENCE_MISSING));
   }
 
-  /** Links to the correction that lets the reference take another amount, or another order. */
+  /** Says how a reference that is taken can get another amount, or another order. */
   private @Nullable Html wayOut(String reference, Outcome<Order> preview) {
+    PaymentOfAnotherOrder taken =
+        Preview.of(preview).rejection(PaymentOfAnotherOrder.class).orElse(null);
+    if (taken != null && !Transfer.isTransfer(taken.paymentId())) {
+      return Html.note(
+          "review", context.translate(Message.REFERENCE_SIMILAR, taken.orderId(), reference));
+    }
     if (!context.mayTake(CorrectPaymentAction.CODE)) {
       return null;
     }
@@ -156,12 +163,6 @@ public record RecordPaymentAction(OrderForm form, PageContext context, Payments 
     var text = new StringJoiner(" ");
     onAnotherOrder(reference)
         .map(earlier -> context.translate(Message.REFERENCE_MOVED, reference, earlier.orderId()))
-        .ifPresent(text::add);
-    // Stored orders have transfers under their bare reference, which count as providers' payments.
-    Optional.of(reference)
-        .filter(id -> !Transfer.isTransfer(id))
-        .flatMap(form.engine().orders()::findByPaymentReference)
-        .map(order -> context.translate(Message.REFERENCE_SIMILAR, order.id(), reference))
         .ifPresent(text::add);
     difference(amount, after).ifPresent(text::add);
     return text.length() == 0
