@@ -112,7 +112,8 @@ final class BulkPageTest {
   void secondMailingIssuesNothingTwice() {
     CouponId spring = engine.coupons().create(NewCoupon.of(Money.of(500), 9)).orElseThrow().id();
     List<Subscriber> subscribers =
-        List.of(new Subscriber("17", "Ada"), new Subscriber("18", "Bob"));
+        List.of(new Subscriber("17", "Ada"), new Subscriber("16", ""), new Subscriber("18", "Bob"));
+    engine.users().register(NewUser.named("Robert").externalId("18"), "18").orElseThrow();
 
     for (int run = 0; run < 2; run++) {
       // tag::mailing[]
@@ -120,8 +121,15 @@ final class BulkPageTest {
       engine.inBulk(
           subscribers,
           (bulk, each) ->
-              bulk.registerUser(NewUser.named(each.name()).externalId(each.id()), each.id()),
-          (each, outcome) -> users.add(outcome.orElseThrow().id()));
+              bulk.registerUser(
+                  NewUser.named(each.name()).externalId(each.id()), "spring-" + each.id()),
+          (each, outcome) -> {
+            if (outcome.isAccepted()) {
+              users.add(outcome.orElseThrow().id());
+            } else {
+              report(each, outcome.rejection().orElseThrow());
+            }
+          });
       engine.inBulk(
           users,
           (bulk, user) -> bulk.issueCoupon(spring, user, "spring-mailing"),
@@ -129,7 +137,7 @@ final class BulkPageTest {
       // end::mailing[]
     }
 
-    assertThat(problems).isEmpty();
+    assertThat(problems).hasSize(2).allMatch(problem -> problem.endsWith("INVALID_ITEM"));
     assertThat(engine.coupons().find(spring).orElseThrow().remaining()).isEqualTo(7);
   }
 }
