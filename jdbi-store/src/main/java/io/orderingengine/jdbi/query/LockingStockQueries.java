@@ -53,7 +53,7 @@ record LockingStockQueries(
         .orElseGet(() -> locking.since(locked, since));
   }
 
-  /** Only this transaction can have changed a locked option, and may have added adjustments. */
+  /** Adds this transaction's adjustments; no other transaction can have changed a locked option. */
   private List<StockMovements> withOwnChanges(
       List<ProductOptionRow> options, Instant since, List<StockMovements> committed) {
     Map<Long, StockMovements> byId = new HashMap<>();
