@@ -17,7 +17,7 @@ import java.util.Map;
 
 /** Runs a {@link RushTrial} for the engine and each baseline, and draws the results. */
 public final class RushReport {
-  private static final List<String> RATES = List.of("150", "500", "1200", "2400");
+  private static final List<String> RATES = List.of("150", "500", "1200", "2400", "4800");
 
   private RushReport() {}
 
