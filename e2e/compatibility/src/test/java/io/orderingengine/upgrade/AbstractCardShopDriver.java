@@ -9,6 +9,7 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.imports.ShopImport;
+import io.orderingengine.jdbi.imports.StockTaken;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -54,7 +55,7 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
 
   @Override
   public void importFrom(DataSource oldShop) {
-    ShopImport.from(oldShop).zone(ZoneOffset.UTC).copyTo(store);
+    ShopImport.from(oldShop).zone(ZoneOffset.UTC).stockTaken(StockTaken.AT_ORDER).copyTo(store);
   }
 
   @Override

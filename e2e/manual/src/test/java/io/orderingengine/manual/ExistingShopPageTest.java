@@ -25,6 +25,7 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
@@ -102,6 +103,7 @@ final class ExistingShopPageTest {
             .shipped("ON_ITS_WAY") // can no longer be cancelled
             .fromBalance("STORE_CREDIT") // a payment method
             .decimals(2) // 12.50 becomes 1250
+            .zone(ZoneId.of("Europe/Berlin")) // for times without a zone
             .stockTaken(StockTaken.AT_ORDER) // or AT_PAYMENT, or AT_SHIPMENT
             .accept("PAYMENT_KEPT", "NO_DEADLINE"); // the proposed repairs are right
     // end::explain[]
@@ -128,6 +130,7 @@ final class ExistingShopPageTest {
         .ignore(Table.PAYMENTS, "terminal")
         .means("ON_HOLD", OrderStatus.PLACED)
         .decimals(2)
+        .zone(ZoneId.of("Europe/Berlin"))
         .stockTaken(StockTaken.AT_ORDER)
         .accept("PAYMENT_KEPT", "NO_DEADLINE")
         .copyTo(store);

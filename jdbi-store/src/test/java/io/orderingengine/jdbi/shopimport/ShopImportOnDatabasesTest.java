@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -98,6 +99,7 @@ class ShopImportOnDatabasesTest {
   /** Returns an import with the answers that {@link #TABLES} and {@link #ROWS} need. */
   static ShopImport answered(DataSource database) {
     return ShopImport.from(database)
+        .zone(ZoneId.systemDefault())
         .decimals(0)
         .stockTaken(StockTaken.AT_ORDER)
         .accept("NO_DEADLINE");
@@ -142,7 +144,7 @@ class ShopImportOnDatabasesTest {
         INSERT INTO coupon VALUES (1, 1, 50, 50, 50);
         """;
     run(kind, database, script.formatted(kind == DatabaseKind.POSTGRESQL ? "NUMERIC" : "FLOAT"));
-    ShopImport shop = ShopImport.from(database).only(Table.COUPONS);
+    ShopImport shop = ShopImport.from(database).zone(ZoneOffset.UTC).only(Table.COUPONS);
     assertThat(shop.check().findings())
         .extracting(finding -> finding.value().replaceFirst(" = .*", ""))
         .containsExactlyInAnyOrder("discount_price", "highest_discount");
@@ -341,7 +343,11 @@ class ShopImportOnDatabasesTest {
     run(kind, database, isInnoDb ? script.replace(" UUID", " BINARY(16)") : script);
     TestDatabase.createTables(database);
     JdbiStore store = JdbiStore.of(database).build();
-    ShopImport.from(database).without(Table.COUPONS, Table.ISSUED_COUPONS).copyTo(store);
+    ShopImport.from(database)
+        .zone(ZoneOffset.UTC)
+        .stockTaken(StockTaken.AT_ORDER)
+        .without(Table.COUPONS, Table.ISSUED_COUPONS)
+        .copyTo(store);
     try (OrderingEngine engine =
         OrderingEngine.builder().manualMaintenance().store(store).build()) {
       User ada =

@@ -22,6 +22,7 @@ final class FindingCollector {
       List.of(
           ImportProblem.FRACTION,
           ImportProblem.DECIMALS_UNKNOWN,
+          ImportProblem.ZONE_UNKNOWN,
           ImportProblem.UNKNOWN_WORD,
           ImportProblem.UNREAD_COLUMN,
           ImportProblem.LEFT_OUT,
@@ -45,6 +46,9 @@ final class FindingCollector {
 
   /** An example from each amount column that can have decimals, by table and column. */
   private final Map<List<String>, BigDecimal> decimalColumns = new LinkedHashMap<>();
+
+  /** The table and the column of the first time that has no zone, or nothing. */
+  private List<String> localTime = List.of();
 
   /** The findings that share one cause. */
   final class FindingGroup {
@@ -202,6 +206,19 @@ final class FindingCollector {
                   "table " + name.get(0),
                   name.get(1) + " = " + amount.toPlainString(),
                   0));
+    }
+  }
+
+  /** Notes a column that has a time without a zone. */
+  void noteLocalTime(Table<?> table, String column) {
+    if (localTime.isEmpty()) {
+      localTime = List.of(table.name(), column);
+    }
+  }
+
+  void askForZone() {
+    if (!localTime.isEmpty()) {
+      add(ImportProblem.ZONE_UNKNOWN.of(), "table " + localTime.get(0), localTime.get(1), 0);
     }
   }
 

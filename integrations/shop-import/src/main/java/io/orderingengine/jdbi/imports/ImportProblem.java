@@ -2,7 +2,6 @@ package io.orderingengine.jdbi.imports;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +29,10 @@ enum ImportProblem {
       "this column can have decimals, but all amounts are whole: what is their unit?",
       "decimals(2) if 50.00 means 5000 cents, or decimals(0) if it means 50 won, yen or cents",
       null),
-  TIME_AHEAD(
-      "this time lies in the next hours: is the time zone right?",
-      "say in which zone the shop writes its times, such as zone(ZoneId.of(\"Europe/Berlin\"))",
-      "the zone is right, and a shipped_at in the future is only planned"),
+  ZONE_UNKNOWN(
+      "times are stored without a time zone: in which one does the shop write them?",
+      "name it, such as zone(ZoneId.of(\"Europe/Berlin\"))",
+      null),
   PART_OF_A_UNIT("this is not a whole number", "select a whole one, such as 15 for 0.15", null),
   OUT_OF_RANGE("this number is too large", "correct it, or select another one", null),
   NOT_A_NUMBER("this is not a number", "select it as one", null),
@@ -140,7 +139,7 @@ enum ImportProblem {
       "select that payment's reference for the refund, or the amount AS refunded_amount of that payment",
       "the {} went back to the first payment, so later refunds go to the others"),
   STOCK_TAKEN(
-      "the order is unpaid: has the shop subtracted its units from the stock?",
+      "the order is unpaid or unshipped: has the shop subtracted its units from the stock?",
       "stockTaken(StockTaken.AT_ORDER) if it has, or else AT_PAYMENT or AT_SHIPMENT",
       null),
   NO_STOCK("the option has no stock: is it unlimited?", "select a number for it", "it becomes 0"),
@@ -200,12 +199,6 @@ enum ImportProblem {
   ITEM_WITHOUT_ORDER("the item belongs to no order", "left out"),
   ITEM_EMPTY("quantity or price of the item is below zero, or it has no quantity", "left out"),
   PAYMENT_WITHOUT_ORDER("the payment belongs to no order", "left out");
-
-  /**
-   * The names of problems that no longer exist. {@link ShopImport#accept} still allows these names,
-   * so that existing programs keep working.
-   */
-  private static final Set<String> RETIRED = Set.of("SEVERAL_PAYMENTS");
 
   private final boolean isQuestion;
   private final String text;
@@ -271,9 +264,7 @@ enum ImportProblem {
     boolean isInterpretation =
         AmountInterpretation.ALL.stream()
             .anyMatch(interpretation -> interpretation.name().equals(name));
-    if (!isInterpretation
-        && !RETIRED.contains(name)
-        && !possible.contains(name.split(" ", -1)[0])) {
+    if (!isInterpretation && !possible.contains(name.split(" ", -1)[0])) {
       throw new IllegalArgumentException(name + " cannot be accepted, only " + possible);
     }
     return name;

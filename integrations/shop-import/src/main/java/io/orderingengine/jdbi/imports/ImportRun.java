@@ -6,6 +6,7 @@ import io.orderingengine.jdbi.imports.BatchingRowWriter.RowGroup;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -140,6 +141,9 @@ final class ImportRun {
     if (settings.decimals == null) {
       findings.askForDecimals();
     }
+    if (settings.zone == null) {
+      findings.askForZone();
+    }
     List<String> assumptions = assumptions(findings, statuses, analysis);
     return new ImportReport(
         rows, statuses.interpretations(), assumptions, findings.groups(), audit(store));
@@ -156,7 +160,12 @@ final class ImportRun {
     long all = rows.values().stream().mapToLong(count -> count).sum();
     var shop =
         new SourceShopReader(
-            jdbi, tables, settings.zone, decimals, findings, new ProgressCounter(all, progress));
+            jdbi,
+            tables,
+            Objects.requireNonNullElse(settings.zone, ZoneOffset.UTC),
+            decimals,
+            findings,
+            new ProgressCounter(all, progress));
     var ids = new ImportIdGenerator(lastId, store);
     Map<Long, CopiedCoupon> coupons = new HashMap<>();
     var found = new UnsubtractedUnits(settings.stockTaken);
@@ -191,7 +200,7 @@ final class ImportRun {
     boolean hasCoupons = tables.has(Table.COUPONS);
     return Stream.of(
             analysis.assumption(),
-            "Times without a zone are in " + settings.zone + ".",
+            when(settings.zone != null, "Times without a zone are in " + settings.zone + "."),
             when(sample != null, "An amount of " + sample + "." + when(isWhole, " Is that right?")),
             when(hasOrders && tables.has(Table.PRODUCT_OPTIONS), stockAssumption()),
             when(

@@ -38,7 +38,9 @@ final class ImportSettings {
    */
   @Nullable StockTaken stockTaken;
 
-  ZoneId zone = ZoneId.systemDefault();
+  /** The zone of times that are stored without one, or null if not configured. */
+  @Nullable ZoneId zone;
+
   Consumer<ImportFinding> findingListener = finding -> {};
   DoubleConsumer progress = fraction -> {};
 

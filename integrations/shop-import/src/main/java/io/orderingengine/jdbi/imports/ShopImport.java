@@ -198,8 +198,8 @@ public final class ShopImport {
   /**
    * Declares when the old shop subtracts an order's units from its stock. If orders need more units
    * than the stock has, the option is copied with a {@linkplain
-   * io.orderingengine.catalog.StockLevel#shortage shortage}. Without this call, an unpaid order
-   * raises a question, and the units of paid orders count as subtracted.
+   * io.orderingengine.catalog.StockLevel#shortage shortage}. Without this call, an unpaid or
+   * unshipped order raises a question.
    */
   public ShopImport stockTaken(StockTaken when) {
     Require.present("when", when);
@@ -217,8 +217,8 @@ public final class ShopImport {
   }
 
   /**
-   * Sets the time zone for timestamps that are stored without one. The default is the JVM's time
-   * zone. An order's time in the next 26 hours raises a question, because the zone may be wrong.
+   * Sets the time zone for timestamps that are stored without one. Without this call, such a column
+   * raises a question.
    */
   public ShopImport zone(ZoneId zone) {
     Require.present("zone", zone);

@@ -57,6 +57,11 @@ record SourceColumnReader(String name, ValueType valueType, SourceColumn column,
         && (number.scale() > 0 || column.isFloating() || column.hasFreeScale());
   }
 
+  /** Returns whether a time of this column may depend on the shop's zone. An end is a local day. */
+  boolean needsZone() {
+    return valueType == ValueType.END || !column.isInstant();
+  }
+
   /**
    * Handles a failure to read a value. Returns null for MySQL's zero date, which the driver
    * rejects. Returns an {@link UnreadableValue} for any other value.

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,6 +59,9 @@ record SourceRowMapper(
       }
       if (value instanceof BigDecimal amount && column.mayBeInMajorUnits(amount)) {
         findings.sampleDecimal(table, column.name(), amount);
+      }
+      if (value instanceof Instant && column.needsZone()) {
+        findings.noteLocalTime(table, column.name());
       }
     }
     return new SourceRow(table, names, values, decimals, findings);

@@ -1,19 +1,10 @@
 package io.orderingengine.jdbi.imports;
 
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Determines whether and when an order of the source shop was shipped. */
 final class SourceShipping {
-  /** The largest difference between two time zones. A later shipping time is a planned one. */
-  private static final Duration MAX_ZONE_ERROR = Duration.ofHours(26);
-
-  /** The times of an order that lie in the future if they are read in the wrong zone. */
-  private static final List<String> PAST_TIMES =
-      List.of("shipped_at", "paid_at", "order_date", "created_at");
-
   private final SourceRow order;
   private final StatusVocabulary.StatusReader statuses;
   private final @Nullable Instant recorded;
@@ -21,16 +12,8 @@ final class SourceShipping {
   SourceShipping(SourceRow order, StatusVocabulary.StatusReader statuses, Instant now) {
     this.order = order;
     this.statuses = statuses;
-    Instant time = order.time("shipped_at");
+    Instant time = order.time("shipped_at"); // only planned if it is in the future
     recorded = time == null || time.isAfter(now) ? null : time;
-    PAST_TIMES.stream()
-        .filter(column -> isAheadByAZone(order.time(column), now))
-        .findFirst()
-        .ifPresent(column -> order.report(ImportProblem.TIME_AHEAD, column));
-  }
-
-  private static boolean isAheadByAZone(@Nullable Instant time, Instant now) {
-    return time != null && time.isAfter(now) && time.isBefore(now.plus(MAX_ZONE_ERROR));
   }
 
   boolean hasLeft() {

@@ -25,7 +25,7 @@ final class UnsubtractedUnits {
   /** Adds an order item's unrefunded units. The order must not be cancelled. */
   void add(SourceOrder order, CatalogCopier.CopiedOption option, long units) {
     boolean isUnpaid = order.isUnpaidInSource();
-    if (taken == null && isUnpaid && option.mayIncludeOrderedUnits) {
+    if (taken == null && (isUnpaid || order.shippedAt() == null) && option.mayIncludeOrderedUnits) {
       order.row().report(ImportProblem.STOCK_TAKEN);
     }
     if ((taken == StockTaken.AT_PAYMENT && isUnpaid)

@@ -7,6 +7,7 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.PaymentRow;
 import io.orderingengine.spi.Table;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -158,7 +159,7 @@ class GeneratedShopsTest {
     old.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     Jdbi.create(old).useHandle(handle -> handle.createScript(sql.toString()).execute());
     OrderingStore store = InMemoryStore.create();
-    ShopImport shop = ShopImport.from(old);
+    ShopImport shop = ShopImport.from(old).zone(ZoneOffset.UTC).stockTaken(StockTaken.AT_ORDER);
     if (bookkeeping == Bookkeeping.POINTS_IN_DISCOUNT_WITHOUT_PAYMENTS) {
       shop = shop.without(Table.PAYMENTS);
     }

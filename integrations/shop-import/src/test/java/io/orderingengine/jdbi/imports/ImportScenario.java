@@ -80,19 +80,24 @@ record ImportScenario(List<String> lines) {
   }
 
   /**
-   * Creates the source tables, and returns an import that is configured with the {@code told}
-   * directives.
+   * Creates the source tables, and returns an import that is configured with the usual answers and
+   * the {@code told} directives.
    */
   ShopImport open() throws ReflectiveOperationException {
-    var database = new JdbcDataSource();
-    database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    Jdbi.create(database)
-        .useHandle(handle -> handle.createScript(String.join("\n", lines)).execute());
-    ShopImport shop = ShopImport.from(database).zone(ZoneOffset.UTC);
+    ShopImport shop = openUnanswered().zone(ZoneOffset.UTC).stockTaken(StockTaken.AT_ORDER);
     for (String line : all("told")) {
       shop = applyDirective(shop, line.split(" ", 3));
     }
     return shop;
+  }
+
+  /** Creates the source tables, and returns an import without any setting. */
+  ShopImport openUnanswered() {
+    var database = new JdbcDataSource();
+    database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    Jdbi.create(database)
+        .useHandle(handle -> handle.createScript(String.join("\n", lines)).execute());
+    return ShopImport.from(database);
   }
 
   private static ShopImport applyDirective(ShopImport shop, String... words)

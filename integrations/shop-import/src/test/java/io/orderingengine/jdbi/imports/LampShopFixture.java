@@ -17,12 +17,21 @@ final class LampShopFixture {
 
   /** Creates the source shop, applies the SQL statements to it, and returns an import for it. */
   static ShopImport with(String... statements) throws IOException, ReflectiveOperationException {
+    return scenario(statements).open();
+  }
+
+  /** Like {@link #with}, without a zone and without an answer about the stock. */
+  static ShopImport unanswered(String... statements) throws IOException {
+    return scenario(statements).openUnanswered();
+  }
+
+  private static ImportScenario scenario(String... statements) throws IOException {
     List<String> lines =
         new ArrayList<>(Files.readAllLines(Path.of("src/test/resources/old-shops/base.sql")));
     for (String statement : statements) {
       lines.add(statement + ";");
     }
-    return new ImportScenario(lines).open();
+    return new ImportScenario(lines);
   }
 
   /** Copies a shop, checks that its books add up, and returns an engine on the copy. */

@@ -3,6 +3,7 @@ package io.orderingengine.jdbi.imports;
 import static io.orderingengine.jdbi.imports.LampShopFixture.imported;
 import static io.orderingengine.jdbi.imports.LampShopFixture.questions;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.OrderId;
@@ -10,7 +11,6 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,12 +22,14 @@ class ShippedOrdersTest {
     }
   }
 
-  /** Returns a shop that is read in UTC, and has a local time of 20 minutes ago in a column. */
+  /** Returns a shop without a zone, which has a local time of 20 minutes ago in a column. */
   private static ShopImport withRecent(String column, ZoneId zone) throws Exception {
-    return LampShopFixture.with(
-        "ALTER TABLE orders ADD shipped_at TIMESTAMP",
-        "UPDATE orders SET %s = '%s' WHERE id = 2"
-            .formatted(column, LocalDateTime.now(zone).minusMinutes(20).withNano(0).withSecond(1)));
+    return LampShopFixture.unanswered(
+            "ALTER TABLE orders ADD shipped_at TIMESTAMP",
+            "UPDATE orders SET %s = '%s' WHERE id = 2"
+                .formatted(
+                    column, LocalDateTime.now(zone).minusMinutes(20).withNano(0).withSecond(1)))
+        .stockTaken(StockTaken.AT_ORDER);
   }
 
   @ParameterizedTest
@@ -45,19 +47,11 @@ class ShippedOrdersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Europe/Berlin", "Pacific/Kiritimati"})
-  void shippingTimeInTheNextHoursIsAQuestion(ZoneId zone) throws Exception {
+  @ValueSource(strings = {"Europe/Berlin", "Pacific/Kiritimati", "America/Anchorage"})
+  void timesWithoutAZoneAreAQuestion(ZoneId zone) throws Exception {
     ShopImport shop = withRecent("shipped_at", zone);
-    assertThat(questions(shop)).singleElement().asString().contains("shipped_at", "zone(");
+    assertThat(questions(shop)).singleElement().asString().contains("time zone", "zone(");
+    assertThatIllegalStateException().isThrownBy(() -> imported(shop));
     assertThat(state(shop.zone(zone))).isEqualTo(OrderState.SHIPPED);
-    assertThat(state(shop.accept("TIME_AHEAD"))).isEqualTo(OrderState.AWAITING_SHIPMENT);
-  }
-
-  @Test
-  void orderDateInTheNextHoursIsAQuestion() throws Exception {
-    ZoneId berlin = ZoneId.of("Europe/Berlin");
-    ShopImport shop = withRecent("order_date", berlin);
-    assertThat(questions(shop)).singleElement().asString().contains("order_date", "zone(");
-    assertThat(questions(shop.zone(berlin))).isEmpty();
   }
 }

@@ -10,6 +10,7 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +25,12 @@ class StockTakenTest {
    * lamp and a bulb.
    */
   private static ShopImport shopWithLamps(long stock) throws Exception {
-    return LampShopFixture.with(
-        "UPDATE product_details SET stock = " + stock + " WHERE id = 1",
-        "ALTER TABLE orders ADD expires_at DATE",
-        "UPDATE orders SET status = 'PENDING', expires_at = '2025-04-10' WHERE id = 2",
-        "DELETE FROM payment WHERE id = 2");
+    return LampShopFixture.unanswered(
+            "UPDATE product_details SET stock = " + stock + " WHERE id = 1",
+            "ALTER TABLE orders ADD expires_at DATE",
+            "UPDATE orders SET status = 'PENDING', expires_at = '2025-04-10' WHERE id = 2",
+            "DELETE FROM payment WHERE id = 2")
+        .zone(ZoneOffset.UTC);
   }
 
   /**
@@ -52,12 +54,23 @@ class StockTakenTest {
   void unpaidOrderRaisesAQuestion() throws Exception {
     ShopImport shop = shopWithLamps(8);
     assertThat(questions(shop))
-        .singleElement()
+        .last()
         .asString()
         .contains("order 2", "stockTaken(StockTaken.AT_ORDER)", "AT_PAYMENT", "AT_SHIPMENT");
     assertThat(lamps(shop.stockTaken(StockTaken.AT_ORDER)))
         .extracting(StockLevel::available)
         .containsExactly(8L, 9L);
+  }
+
+  @Test
+  void paidOrderRaisesAQuestionUntilItHasShipped() throws Exception {
+    ShopImport shop = LampShopFixture.unanswered().zone(ZoneOffset.UTC);
+    assertThat(questions(shop))
+        .hasSize(3)
+        .allMatch(question -> question.toString().contains("AT_SHIPMENT"));
+
+    ShopImport shipped = LampShopFixture.unanswered("UPDATE orders SET status = 'SHIPPED'");
+    assertThat(questions(shipped.zone(ZoneOffset.UTC))).isEmpty();
   }
 
   @Test
@@ -67,7 +80,8 @@ class StockTakenTest {
     assertThat(questions(shop.select(Table.PRODUCT_OPTIONS, select.formatted("stock - 1"))))
         .isEmpty();
     assertThat(questions(shop.select(Table.PRODUCT_OPTIONS, select.formatted("NULLIF(stock, 8)"))))
-        .hasSize(1);
+        .as("the orders of lamps")
+        .hasSize(2);
   }
 
   @Test
@@ -80,10 +94,12 @@ class StockTakenTest {
   @Test
   void unitsOfAShippedInvoiceAreSubtractedOnlyIfSourceShopWaitsForThePayment() throws Exception {
     ShopImport shop =
-        LampShopFixture.with(
-            "UPDATE orders SET status = 'SHIPPED' WHERE id = 2",
-            "UPDATE payment SET status = 'WAITING' WHERE id = 2");
-    assertThat(questions(shop)).singleElement().asString().contains("stockTaken");
+        LampShopFixture.unanswered(
+                "UPDATE orders SET status = 'SHIPPED' WHERE id = 2",
+                "UPDATE payment SET status = 'WAITING' WHERE id = 2")
+            .zone(ZoneOffset.UTC);
+    assertThat(questions(shop))
+        .anyMatch(question -> question.toString().matches("order 2.*stockTaken.*"));
     try (var engine = LampShopFixture.imported(shop.stockTaken(StockTaken.AT_PAYMENT))) {
       assertThat(engine.catalog().stockLevel(LAMP)).contains(new StockLevel(LAMP, 9, 2, 7, 0));
     }

@@ -35,7 +35,7 @@ class UnpaidOrdersTest {
       "ALTER TABLE orders ADD payment_status VARCHAR(9); UPDATE orders SET payment_status = 'PENDING' WHERE id = 2;";
 
   private static ShopImport shop(String changes) throws Exception {
-    return LampShopFixture.with(changes).stockTaken(StockTaken.AT_ORDER);
+    return LampShopFixture.with(changes);
   }
 
   private static long expire(OrderingEngine engine) {
