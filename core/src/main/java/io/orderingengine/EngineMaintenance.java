@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.orderingengine.MaintenanceReport.Failure;
 import io.orderingengine.event.Delivery;
+import io.orderingengine.internal.engine.execution.ShopFeature;
 import io.orderingengine.internal.isolation.Watchdog;
 import io.orderingengine.internal.isolation.Watchdogs;
 import io.orderingengine.internal.maintenance.MaintenanceRunner;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -59,6 +61,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
 
   private static final String STARTER = "maintenance";
   private static final String CLOSER = "open-payments";
+  private static final String EVENT_SWITCH = "event-switch";
 
   private final OrderingStore store;
   private final MaintenanceWork work;
@@ -69,6 +72,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
   private final AutomaticStart automatic;
   private final RunningMaintenance handle = new RunningMaintenance(this::stop);
   private final Map<MaintenanceTask, TaskFailures> failuresByTask = new ConcurrentHashMap<>();
+  private final AtomicBoolean hasNotedMissingDelivery = new AtomicBoolean();
 
   EngineMaintenance(MaintenanceWork work, MaintenanceSettings settings, OrderingStore store) {
     automatic = new AutomaticStart(store);
@@ -108,6 +112,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
   private boolean startDueTasks() {
     if (automatic.isStoreWritable()) {
       Set<MaintenanceTask> tasks = enabled().keySet();
+      noteMissingDelivery(tasks);
       tasks.removeIf(automatic::isPostponed);
       runner.ifRunning(STARTER, () -> startLoops(tasks));
     }
@@ -130,17 +135,35 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
   }
 
   @Override
+  public void switchEventsOff() {
+    work.switchOff(ShopFeature.EVENTS);
+  }
+
+  @Override
+  public void switchBestSellersOff() {
+    work.switchOff(ShopFeature.BEST_SELLERS);
+  }
+
+  @Override
   public RunningMaintenance start(MaintenanceTask... only) {
     runner.requireOpen();
     Set<MaintenanceTask> tasks = select(only).keySet();
-    if (only.length == 0 && work.writesEvents() && !tasks.contains(EVENTS)) {
-      TaskRun.LOGGER.log(
-          Level.INFO,
-          "events are on, but this engine has no eventDelivery: they stay in the store until"
-              + " another process delivers them. If none does, set events(false)");
+    if (only.length == 0) {
+      noteMissingDelivery(tasks);
     }
     startLoops(tasks);
     return handle;
+  }
+
+  private void noteMissingDelivery(Set<MaintenanceTask> enabled) {
+    if (work.writesEvents()
+        && !enabled.contains(EVENTS)
+        && !hasNotedMissingDelivery.getAndSet(true)) {
+      TaskRun.LOGGER.log(
+          Level.INFO,
+          "events are on, but this engine has no eventDelivery: they stay in the store until"
+              + " another process delivers them. If none does, call maintenance().switchEventsOff()");
+    }
   }
 
   private void startLoops(Set<MaintenanceTask> tasks) {
@@ -196,13 +219,15 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
   /**
    * Returns the loops of the tasks, whose batches use the settings of their time. If a payment
    * closer is set, order expiry gets an additional loop that closes open payments at the provider.
+   * A relay delivers the events, so their loop only checks that they are on.
    */
   private List<PeriodicTask> periodic(Set<MaintenanceTask> tasks) {
     List<PeriodicTask> loops = new ArrayList<>();
     for (MaintenanceTask task : tasks) {
-      if (task != EVENTS) {
-        loops.add(loop(task, threadName(task), (self, run) -> self.batch(task).handle(run)));
-      }
+      loops.add(
+          task == EVENTS
+              ? loop(task, EVENT_SWITCH, (self, run) -> self.work.requireEvents())
+              : loop(task, threadName(task), (self, run) -> self.batch(task).handle(run)));
     }
     if (settings.paymentCloser != null
         && (tasks.contains(EXPIRY) || runner.isRunning(threadName(EXPIRY)))) {
@@ -237,7 +262,9 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
   }
 
   private static Duration interval(MaintenanceTask task) {
-    return task == EXPIRY ? Duration.ofSeconds(10) : Duration.ofMinutes(task == REFUNDS ? 1 : 10);
+    return task == EXPIRY
+        ? Duration.ofSeconds(10)
+        : Duration.ofMinutes(task == REFUNDS || task == EVENTS ? 1 : 10);
   }
 
   @Override
@@ -316,7 +343,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
     }
     Delivery delivery = settings.delivery;
     if (delivery != null) {
-      tasks.put(EVENTS, run -> work.deliverEvents(delivery, run));
+      tasks.put(EVENTS, run -> work.deliverEvents(delivery, run) || work.requireEvents());
     }
     Duration age = settings.keyAge;
     if (age != null) {

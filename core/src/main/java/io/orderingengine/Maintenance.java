@@ -70,7 +70,24 @@ public interface Maintenance {
    * application's own code has thrown it, the failure names that item. A task leaves the list after
    * a run without a failure. Background event delivery leaves the list when it delivers an event,
    * or after a minute without a failure; its handler's failures are listed by {@link
-   * io.orderingengine.event.Events#delayed} instead.
+   * io.orderingengine.event.Events#delayed} instead. Event delivery also fails, once a minute,
+   * while the shop's events are off.
    */
   List<FailingTask> failingTasks();
+
+  /**
+   * Switches the shop's {@linkplain OrderingEngineBuilder#events events} off, in all processes.
+   * Waiting events are still delivered. First remove the settings that switch events on, or the
+   * next process that starts with them does so again.
+   *
+   * @throws io.orderingengine.exception.StoreException if the switch was not stored
+   * @throws UnsupportedOperationException if the calling thread has a transaction open
+   */
+  void switchEventsOff();
+
+  /**
+   * Stops counting the shop's {@linkplain OrderingEngineBuilder#bestSellers best sellers}, like
+   * {@link #switchEventsOff}.
+   */
+  void switchBestSellersOff();
 }

@@ -127,19 +127,20 @@ public interface OrderingEngine extends AutoCloseable {
    * <p>Each item has its own outcome, and a rejected item stops no other. Items that concern the
    * same row take effect in the input's sequence. If {@code command} throws an {@link
    * IllegalArgumentException}, that item is rejected with {@link InvalidItem}. So is an item whose
-   * stored rows are damaged, or whose order has reached its limit of payments. Products, options
-   * and stock levels are read after their commit, so two prices for one option can both show the
-   * later one.
+   * stored rows are damaged, whose order has reached its limit of payments, or whose rows the
+   * database refuses, as for your own unique index. So is a repeat that could hide a line: a second
+   * price for an option, a product's key, or a transfer's reference.
    *
-   * <p>The job takes up to 500 items at a time from the input, and commits them together, so its
-   * memory does not grow with the input. Both functions run on the calling thread, and may call the
-   * engine. A long job logs its progress every ten seconds. Listeners see it as one command, of the
-   * kind {@code bulk}.
+   * <p>The job takes up to 500 items at a time from the input, and commits them together. Of
+   * earlier items, it keeps only what detects a repeat. Both functions run on the calling thread,
+   * and may call the engine. A long job logs its progress every ten seconds. Listeners see it as
+   * one command, of the kind {@code bulk}.
    *
    * <p>The job is not atomic. Any other exception ends it, also one from your functions, and items
-   * that were not reported yet may have been committed. Run the same input again to finish the job.
-   * In your own transaction, all items take effect when it commits, and their rows stay locked
-   * until then.
+   * that were not reported yet may have been committed. An interrupt ends the job between two
+   * commits, with a {@link java.util.concurrent.CancellationException}. Run the same input again to
+   * finish the job. In your own transaction, all items take effect when it commits, and their rows
+   * stay locked until then.
    *
    * @param items the input, which is read once
    * @param command returns an item's command; for commands with another type of result, run another

@@ -25,7 +25,7 @@ public final class OrderingEngineBuilder {
   Duration unpaidFor = Duration.ofMinutes(30);
   Duration openPaymentGracePeriod = Duration.ofDays(1);
   @Nullable Boolean events;
-  @Nullable Boolean bestSellers;
+  boolean bestSellers;
   boolean metadataEvents = true;
   boolean sharesRefunds;
   boolean hasManualMaintenance;
@@ -126,13 +126,14 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Switches {@linkplain OrderingEngine#events events} on or off for the whole shop. {@link #build}
-   * stores the switch, and every command that begins afterwards follows it, in any process. Without
-   * this call, the engine follows the shop, whose events are off at first. Events stay in the store
-   * until a process with an {@link #eventDelivery} delivers them.
+   * Sets whether {@link #build} switches {@linkplain OrderingEngine#events events} on for the whole
+   * shop. Every command that begins afterwards writes them, in any process. Otherwise, the engine
+   * follows the shop, whose events are off at first. Only {@link Maintenance#switchEventsOff}
+   * switches them off again. Events stay in the store until a process with an {@link
+   * #eventDelivery} delivers them.
    */
-  public OrderingEngineBuilder events(boolean written) {
-    events = written;
+  public OrderingEngineBuilder events(boolean switchesOn) {
+    events = switchesOn;
     return this;
   }
 
@@ -199,11 +200,12 @@ public final class OrderingEngineBuilder {
   }
 
   /**
-   * Switches the counting of sold units for {@link io.orderingengine.catalog.Catalog#bestSellers}
-   * on or off. Like {@link #events}, it applies to the whole shop, and is off at first.
+   * Sets whether {@link #build} switches on the counting of sold units for {@link
+   * io.orderingengine.catalog.Catalog#bestSellers}. Like {@link #events}, it applies to the whole
+   * shop, and is off at first.
    */
-  public OrderingEngineBuilder bestSellers(boolean counted) {
-    bestSellers = counted;
+  public OrderingEngineBuilder bestSellers(boolean switchesOn) {
+    bestSellers = switchesOn;
     return this;
   }
 

@@ -30,7 +30,7 @@ public interface BulkCommands {
   /** Adds a product, like {@link Catalog#add(NewProduct, String)}. */
   BulkCommand<Product> addProduct(NewProduct product, String key);
 
-  /** Sets a price, like {@link Catalog#changePrice}. */
+  /** Sets a price, like {@link Catalog#changePrice}. A job sets only one price for an option. */
   BulkCommand<ProductOption> changePrice(ProductOptionId id, Money price);
 
   /**

@@ -5,7 +5,7 @@ import io.orderingengine.value.Rejection;
 /**
  * Another cart has {@linkplain Checkout#replacing replaced} the order, for example in a second tab.
  *
- * @param orderId the order that the cart names
+ * @param orderId the order that the call names
  * @param successorId the order that has replaced it
  */
 public record AlreadyReplaced(OrderId orderId, OrderId successorId) implements Rejection {
@@ -21,7 +21,7 @@ public record AlreadyReplaced(OrderId orderId, OrderId successorId) implements R
 
   @Override
   public String message() {
-    return "Order %s was replaced by order %s; show that order, or replace it instead."
+    return "Order %s was replaced by order %s; use that order instead."
         .formatted(orderId, successorId);
   }
 }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The user cannot be erased yet, because she has a balance, or an order has units to ship or an
- * amount due.
+ * The user cannot be erased yet, because she has a balance, or an order has units to ship, an
+ * amount due, or a refund that staff must pay.
  *
  * @param userId the user
  * @param openOrders the oldest of these orders, at most {@link #MAX_ORDERS}
@@ -40,8 +40,9 @@ public record NotErasable(UserId userId, List<OrderId> openOrders, Money balance
     sentences.add("User %s cannot be erased yet.".formatted(userId));
     if (!openOrders.isEmpty()) {
       sentences.add(
-          ("The orders %s are open: ship, cancel or refund their units, and record the payment of"
-                  + " an amount due, or give it up with payments().writeOff.")
+          ("The orders %s are open: ship, cancel or refund their units; record the payment of an"
+                  + " amount due, or give it up with payments().writeOff; and pay a pending refund,"
+                  + " and call payments().recordManualRefund.")
               .formatted(openOrders));
     }
     if (balance.isPositive()) {

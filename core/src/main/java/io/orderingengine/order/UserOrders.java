@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A view of {@link Orders} that is restricted to one user. A command on another user's order is
- * rejected with {@link OrderNotFound}. Thread-safe.
+ * rejected with {@link OrderNotFound}. No result has the name of a {@linkplain Orders#hold hold}.
+ * Thread-safe.
  *
  * <p>Only the engine implements this interface, and any version may add methods.
  */

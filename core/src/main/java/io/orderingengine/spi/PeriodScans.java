@@ -53,6 +53,12 @@ record PeriodScans(TableScans scans, Instant from, Instant before) {
     return RowIds.of(ids.flatMapToLong(each -> each).toArray());
   }
 
+  RowIds exchangedOrders() {
+    return RowIds.of(
+        scans.all(Table.ITEM_EXCHANGES).filter(row -> includes(row.createdAt())).toList(),
+        ItemExchangeRow::orderId);
+  }
+
   private List<OrderChangeRow> changes() {
     return scans.all(Table.ORDER_CHANGES).filter(row -> includes(row.createdAt())).toList();
   }

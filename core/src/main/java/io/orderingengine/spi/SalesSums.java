@@ -12,8 +12,8 @@ import java.util.List;
  * @param tax the sum of {@code order_tax.tax_amount}
  * @param withoutItemTax the orders that have {@code order_tax} rows, and an item with an amount but
  *     without {@code checkout_tax}
- * @param changedBeforePayment the orders that have a {@code deducted_amount}, or a change of the
- *     kind {@code COUPON_CHANGED}
+ * @param changedBeforePayment the orders that have a {@code deducted_amount}, a change of the kind
+ *     {@code COUPON_CHANGED}, or both an {@code accepted_at} and an exchange
  */
 public record SalesSums(
     List<Option> options,

@@ -12,14 +12,21 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.ConflictingPaymentEvent;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
+import io.orderingengine.payment.Payments;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.payment.Transfer;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how transfers are recorded, found, moved and sent back, on orders of 1,000. */
 @Tag("storage")
@@ -74,7 +81,7 @@ abstract class BankTransferContract extends AbstractLedgerContract {
     assertThat(engine.payments().transfers(order)).containsExactly(expected);
     assertThat(engine.payments().findTransfer(REFERENCE)).contains(expected);
     assertThat(engine.payments().findTransfer(FIRST)).contains(expected);
-    assertThat(List.of("c", "sepa-7", "SEPA-7 ", "x".repeat(255), "\0"))
+    assertThat(List.of("c", "SEPA7", "SEPA-", "x".repeat(255), "\0"))
         .allMatch(other -> engine.payments().findTransfer(other).isEmpty());
   }
 
@@ -252,5 +259,87 @@ abstract class BankTransferContract extends AbstractLedgerContract {
     assertThat(TestMaintenance.trySendRefunds(engine, provider).failures()).hasSize(1);
 
     assertThat(pending()).singleElement().matches(PendingRefund::awaitsTransfer);
+  }
+
+  @Test
+  void referenceIsOneTransferInAnyCase() {
+    OrderId other = place(0);
+    Payments payments = engine.payments();
+    payments.recordTransfer(order, "Sepa-7", Money.of(1_000)).orElseThrow();
+    clock.advance(Duration.ofMinutes(2));
+    purgeKeys(Duration.ofMinutes(1));
+
+    assertRejected(
+        () -> transfer(engine, other, 1_000), new PaymentOfAnotherOrder("manual-Sepa-7", order));
+    assertRepeats(order, 1_000);
+    assertThat(payments.findTransfer(" sEPA-7 "))
+        .contains(stored(order, "manual-Sepa-7", 1_000, 1_000));
+    assertThat(engine.orders().findByPaymentReference(FIRST)).map(Order::id).contains(order);
+
+    payments.correctPayment(order, FIRST, Money.ZERO).orElseThrow();
+    transfer(other, 1_000);
+    assertThat(payments.findTransfer("sepa-7"))
+        .contains(stored(other, "manual-Sepa-7/2", 1_000, 1_000));
+  }
+
+  @Test
+  void storedIdsThatDifferInCaseStayApart() {
+    OrderId other = place(0);
+    receive(engine, order, FIRST, 1_000);
+    receive(engine, other, "manual-sepa-7", 400);
+
+    assertRepeats(order, 1_000);
+    assertThat(engine.payments().recordTransfer(other, "sepa-7", Money.of(400)).wasReplayed())
+        .isTrue();
+    assertThat(engine.payments().findTransfer("sepa-7"))
+        .contains(stored(other, "manual-sepa-7", 400, 400));
+  }
+
+  @Test
+  void spellingThatOvertakesAnotherKeepsTheReference() {
+    OrderId other = place(0);
+    try (OrderingEngine late =
+        overtakenBy(
+            () ->
+                engine.payments().recordTransfer(other, "sepa-7", Money.of(1_000)).orElseThrow())) {
+      assertThat(transfer(late, order, 1_000).rejection())
+          .contains(new PaymentOfAnotherOrder("manual-sepa-7", other));
+    }
+  }
+
+  @Test
+  void statementFindsEveryStoredSpelling() {
+    var random = new Random(7);
+    List<String> references =
+        Stream.generate(
+                () ->
+                    "Tx"
+                        + Long.toString(random.nextLong(1L << 40), 36)
+                        + (random.nextBoolean() ? "é😀" : ""))
+            .limit(300)
+            .toList();
+    OrderId other = place(0);
+    engine.inBulk(
+        references.subList(0, 250),
+        (bulk, each) ->
+            bulk.recordPayment(order, PaymentEvent.received("manual-" + each, Money.of(1))),
+        (each, outcome) -> outcome.orElseThrow());
+
+    List<String> accepted = new ArrayList<>();
+    engine.inBulk(
+        references,
+        (bulk, each) -> bulk.recordTransfer(other, each.toUpperCase(Locale.ROOT), Money.of(1)),
+        (each, outcome) -> accepted.addAll(outcome.isAccepted() ? List.of(each) : List.of()));
+
+    assertThat(accepted).isEqualTo(references.subList(250, 300));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NONREF", "Not provided", "n/a", "-", "0000", "manual-NONREF"})
+  void banksPlaceholderIsNoReference(String placeholder) {
+    assertBadArgument(
+        () -> engine.payments().recordTransfer(order, placeholder, Money.of(1)),
+        "reference",
+        "of its own");
   }
 }

@@ -81,15 +81,7 @@ public abstract class BestSellersContract extends StoreContract {
   void ordersAreIgnoredIfPlacedBeforeRankingWasEnabled() {
     UserId ada = user(1_000);
     Product mug = product("mug");
-    engine.close();
-    store = fixture.open();
-    engine =
-        OrderingEngine.builder()
-            .manualMaintenance()
-            .store(store)
-            .clock(clock)
-            .bestSellers(false)
-            .build();
+    engine.maintenance().switchBestSellersOff();
     OrderId older = sell(ada, mug, 5);
     clock.advance(Duration.ofHours(1));
     OrderId old = sell(ada, mug, 5);

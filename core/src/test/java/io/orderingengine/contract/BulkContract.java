@@ -29,6 +29,7 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -95,24 +96,25 @@ public abstract class BulkContract extends StoreContract {
             "INVALID_ITEM",
             "EXTERNAL_ID_TAKEN",
             "ok",
-            "replayed",
-            "KEY_REUSED",
+            "INVALID_ITEM",
+            "INVALID_ITEM",
             "INVALID_ITEM",
             "ok");
     assertThat(second).isEqualTo(first);
     assertThat(results(second)).doesNotContain("ok");
+    assertThat(results(run(engine, List.of("C/4"), add))).containsExactly("KEY_REUSED");
     assertThat(engine.catalog().add(product("E"), "5")).isEqualTo(first.get(7));
     assertThat(count(Table.PRODUCTS)).isEqualTo(3);
   }
 
   @Test
-  void laterPriceOfAnOptionWins() {
+  void secondPriceOfAnOptionIsReported() {
     ProductOptionId mug = engine.catalog().add(product("MUG")).orElseThrow().onlyOption().id();
 
     List<Outcome<ProductOption>> outcomes =
         run(
             engine,
-            List.of("MUG 7", "CUP 1", "MUG -1", "MUG x", "id 8", "MUG 9"),
+            List.of("MUG 7", "CUP 1", "MUG -1", "MUG x", "id 8", "MUG 9", "id 7"),
             (bulk, line) -> {
               Money price = Money.of(Long.parseLong(line.split(" ", 2)[1]));
               return line.startsWith("id")
@@ -121,8 +123,49 @@ public abstract class BulkContract extends StoreContract {
             });
 
     assertThat(results(outcomes))
-        .containsExactly("ok", "SKU_NOT_FOUND", "INVALID_ITEM", "INVALID_ITEM", "ok", "ok");
-    assertThat(engine.catalog().findOption(mug).orElseThrow().price()).isEqualTo(Money.of(9));
+        .containsExactly(
+            "ok",
+            "SKU_NOT_FOUND",
+            "INVALID_ITEM",
+            "INVALID_ITEM",
+            "INVALID_ITEM",
+            "INVALID_ITEM",
+            "ok");
+    assertThat(outcomes.get(5).rejection().orElseThrow().message()).contains("MUG", "7", "9");
+    assertThat(engine.catalog().findOption(mug).orElseThrow().price()).isEqualTo(Money.of(7));
+  }
+
+  @Test
+  void repeatIsReportedAlsoInALaterCommit() {
+    ProductOptionId mug = option(100, 9);
+
+    List<Outcome<ProductOption>> outcomes =
+        run(
+            engine,
+            numbers(MANY),
+            (bulk, i) -> bulk.changePrice(mug, Money.of(i < MANY - 1 ? 2_990 : 690)));
+
+    assertThat(results(outcomes).get(MANY - 1)).isEqualTo("INVALID_ITEM");
+    assertThat(engine.catalog().findOption(mug).orElseThrow().price()).isEqualTo(Money.of(2_990));
+  }
+
+  @Test
+  void interruptStopsTheJobAfterItsCommit() {
+    List<Integer> reported = new ArrayList<>();
+
+    assertThatThrownBy(
+            () ->
+                engine.inBulk(
+                    numbers(MANY),
+                    BulkContract::register,
+                    (item, outcome) -> {
+                      reported.add(item);
+                      Thread.currentThread().interrupt();
+                    }))
+        .isInstanceOf(CancellationException.class);
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(reported).hasSize(500).hasSize(count(Table.USERS));
   }
 
   @Test
@@ -154,7 +197,7 @@ public abstract class BulkContract extends StoreContract {
             new Line(one, "a", 60),
             new Line(one, "b", 40),
             new Line(two, "b", 40),
-            new Line(one, "a", 60),
+            new Line(one, "A", 60),
             new Line(OrderId.of(987_654), "c", 1),
             new Line(two, "d", 0),
             new Line(two, "card", 30),
@@ -172,8 +215,8 @@ public abstract class BulkContract extends StoreContract {
         .containsExactly(
             "ok",
             "ok",
-            "PAYMENT_OF_ANOTHER_ORDER",
-            "replayed",
+            "INVALID_ITEM",
+            "INVALID_ITEM",
             "ORDER_NOT_FOUND",
             "INVALID_ITEM",
             "ok",

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.EventType;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Checkout;
@@ -16,6 +18,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.Row;
@@ -100,6 +103,33 @@ public abstract class ErasureContract extends AbstractTopUpContract {
 
     assertThat(erase().orElseThrow().name()).isEmpty();
     assertThat(sendRefunds()).isOne();
+  }
+
+  @Test
+  void transferThatStaffOweHerMustBeMade() {
+    cancel();
+    order = place(0);
+    engine.payments().recordTransfer(order, "SEPA-7", Money.of(1_000)).orElseThrow();
+    cancel();
+    assertNotErasable(0, order);
+    assertThat(erase().rejection().orElseThrow().message()).contains("recordManualRefund");
+
+    engine.payments().recordManualRefund(pending().get(0).id()).orElseThrow();
+    erase().orElseThrow();
+  }
+
+  @Test
+  void refundThatNeedsAnOperatorMustBeSettled() {
+    cancel();
+    shipPaidByCard();
+    refund(300);
+    provider.response = FakeProvider.Response.DOES_NOT_KNOW;
+    var unused = TestMaintenance.trySendRefunds(engine, provider);
+    assertThat(pending().get(0).status()).isEqualTo(PendingRefund.Status.NEEDS_OPERATOR);
+    assertNotErasable(0, order);
+
+    engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
+    erase().orElseThrow();
   }
 
   @Test

@@ -137,16 +137,10 @@ public abstract class EventsContract extends StoreContract {
 
   @Test
   void noEventsAreWrittenWhenEventsAreDisabled() {
-    OrderingEngine silent =
-        OrderingEngine.builder()
-            .manualMaintenance()
-            .store(store)
-            .clock(clock)
-            .events(false)
-            .build();
-    silent.users().register(NewUser.named("Ada")).orElseThrow();
+    engine.maintenance().switchEventsOff();
+    engine.users().register(NewUser.named("Ada")).orElseThrow();
     assertThat(store.queries().chunk(Table.EVENTS, 0, 9)).isEmpty();
-    assertThatThrownBy(silent::events)
+    assertThatThrownBy(engine::events)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("events(true)");
   }

@@ -9,6 +9,7 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Exchange;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotExchangeable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryType;
@@ -57,7 +58,7 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
   }
 
   private void ship() {
-    engine.orders().ship(order).orElseThrow();
+    engine.orders().ship(order, NewShipment.ofRest(), "parcel " + keys++).orElseThrow();
   }
 
   private long giveBack(ProductOptionId option) {

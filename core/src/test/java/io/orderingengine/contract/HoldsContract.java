@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.EventType;
+import io.orderingengine.order.AlreadyReplaced;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NothingToHold;
@@ -16,13 +17,17 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TooManyHolds;
+import io.orderingengine.order.UserOrders;
 import io.orderingengine.order.WaitsForStock;
 import io.orderingengine.value.KeyReused;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests holds, and parcels that ship only if they are ready. */
 @Tag("storage")
@@ -174,6 +179,48 @@ public abstract class HoldsContract extends AbstractInvoiceContract {
     assertThat(engine.orders().find(next).orElseThrow().holds())
         .hasSize(Order.MAX_HOLDS)
         .isEqualTo(current().holds());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void holdsOfAReplacedOrderChangeOnItsSuccessor(boolean hasExpired) {
+    hold("review");
+    if (hasExpired) {
+      clock.advance(UNPAID_FOR);
+      expire(engine);
+    }
+    OrderId next = engine.orders().place(cart(ada, mug, 1).replacing(order)).orElseThrow().id();
+
+    var replaced = new AlreadyReplaced(order, next);
+    assertRejected(() -> engine.orders().releaseHold(order, "review"), replaced);
+    assertRejected(() -> engine.orders().hold(order, "review"), replaced);
+    assertThat(engine.orders().releaseHold(next, "review").orElseThrow().holds()).isEmpty();
+  }
+
+  @Test
+  void customerSeesThatHerOrderIsHeldButNotWhy() {
+    order = engine.orders().place(cart(ada, mug, 2).hold("fraud-cart"), "cart").orElseThrow().id();
+    hold("fraud-review");
+    hold("fraud-released");
+    release("fraud-released");
+    UserOrders hers = engine.orders().forUser(ada);
+
+    List<?> views =
+        List.of(
+            hers.changeMetadata(order, Map.of("address", "here")).orElseThrow(),
+            hers.pay(order, "pay").orElseThrow(),
+            hers.pay(order, "pay").orElseThrow(),
+            hers.find(order).orElseThrow(),
+            hers.findByKey("cart").orElseThrow(),
+            hers.page(OrderQuery.all(), PAGE).items(),
+            hers.details(order).orElseThrow(),
+            hers.history(order));
+
+    assertThat(views).allSatisfy(view -> assertThat(view.toString()).doesNotContain("fraud"));
+    assertThat(hers.pay(order, "pay").wasReplayed()).isTrue();
+    assertThat(hers.find(order).orElseThrow().state()).isEqualTo(OrderState.ON_HOLD);
+    assertThat(hers.cancel(order).orElseThrow().holds()).isEmpty();
+    assertThat(current().holds()).containsExactly("fraud-cart", "fraud-review");
   }
 
   @Test

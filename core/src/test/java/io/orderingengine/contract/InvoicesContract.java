@@ -2,6 +2,7 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.Test;
 public abstract class InvoicesContract extends AbstractInvoiceContract {
   private static final LocalDate FIRST = LocalDate.ofInstant(START, ZoneOffset.UTC);
 
-  /** Describes the documents of the first week as day, key without the order's id, and amount. */
+  /**
+   * Describes the documents of the first ten days as day, key without the order's id, and amount.
+   */
   private List<String> documents() {
     return all().stream()
         .map(
@@ -42,7 +45,7 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
   }
 
   private List<Invoice> all() {
-    return engine.reports().invoices(FIRST, FIRST.plusDays(6), ZoneOffset.UTC).toList();
+    return engine.reports().invoices(FIRST, FIRST.plusDays(9), ZoneOffset.UTC).toList();
   }
 
   private List<OpenInvoice> unpaid() {
@@ -132,10 +135,10 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
               .voidShipment(order, engine.orders().shipments(order).get(0).id())
               .orElseThrow();
         });
-    nextDay();
+    clock.advance(Duration.ofDays(7));
     assertThat(expire(engine)).isOne();
 
-    assertThat(documents()).containsExactly("0 1 1000", "2 1-end -1000");
+    assertThat(documents()).containsExactly("0 1 1000", "8 1-end -1000");
   }
 
   @Test
@@ -172,6 +175,21 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
     assertThat(unpaid()).isEmpty();
     assertThat(engine.orders().acceptOnTerms(order, 7).orElseThrow()).isEqualTo(paid);
     assertBadArgument(() -> engine.orders().acceptOnTerms(order, -1), "days", "3650");
+  }
+
+  @Test
+  void voidedShipmentStartsNoTerm() {
+    engine.orders().acceptOnTerms(order, 14).orElseThrow();
+    long mistake = engine.orders().ship(order, NewShipment.ofRest(), "wrong").orElseThrow().id();
+    nextDay();
+    engine.orders().voidShipment(order, mistake).orElseThrow();
+    assertThat(unpaid()).containsExactly(new OpenInvoice(current(), order + "-1", FIRST, null, 1));
+
+    clock.advance(Duration.ofDays(19));
+    shipOne("real");
+
+    assertThat(unpaid())
+        .containsExactly(new OpenInvoice(current(), order + "-1", FIRST, FIRST.plusDays(34), 20));
   }
 
   @Test

@@ -208,8 +208,8 @@ public abstract class MissingUnitsContract extends StoreContract {
   @Test
   void ignoredFileIsAReplayWhateverHasHappenedSince() {
     Catalog catalog = engine.catalog();
-    assertThat(catalog.setStockOnHand(lp, 9, START.minusSeconds(1)).wasReplayed())
-        .as("older than the option")
+    assertThat(catalog.setStockOnHand(option(1, 1), 9, START.minusSeconds(1)).wasReplayed())
+        .as("older than the opening stock")
         .isTrue();
     Instant earlier = tick();
     assertThat(catalog.setStockLevel(lp, 1, 1, earlier).wasReplayed()).isFalse();

@@ -323,4 +323,18 @@ public abstract class PaymentCorrectionContract extends StoreContract {
     assertDay(0, 1, 2_800, 0);
     assertThat(totals(0).recovered().total()).isEqualTo(Money.ZERO);
   }
+
+  @Test
+  void buyerHasAWeekToPayWhatAWrongTransferHadCovered() {
+    Checkout byCard = cart(user(0), option(2_376, 1), 1);
+    id = engine.orders().place(byCard).orElseThrow().id();
+    receive(engine, id, TRANSFER, 1_000);
+    receive(engine, id, "card", 1_376);
+    nextDay();
+
+    assertThat(correct(0).expiresAt()).isEqualTo(clock.instant().plus(Duration.ofDays(7)));
+    clock.advance(Duration.ofDays(7).minusSeconds(1));
+    assertThat(expire(engine)).isZero();
+    assertThat(receive(engine, id, "rest", 1_000).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
+  }
 }

@@ -150,15 +150,47 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
   }
 
   @Test
-  void replacementCountsForTheOrderedOption() {
+  void exchangeMovesUnitsAndRevenueOnItsDay() {
+    payByCard(cart(ada, mug, 6).tax(TaxRates.percentIncluded(25)));
+    nextDay();
+    engine.orders().exchange(order, ReturnedItem.toStock(mug, 4), plate, "x").orElseThrow();
+    nextDay();
+    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(plate, 1))).orElseThrow();
+    nextDay();
+    cancel();
+
+    assertThat(day(0).options()).isEqualTo(Map.of(mug, row(6, 0, 3_000, 0, 600)));
+    assertThat(day(1).options())
+        .isEqualTo(Map.of(mug, row(-4, 0, -2_000, 0, -400), plate, row(4, 0, 2_000, 0, 400)));
+    assertThat(day(1).total()).isEqualTo(SalesFigures.ZERO);
+    assertThat(day(2).options()).isEqualTo(Map.of(plate, row(0, 1, 0, 500, -100)));
+    assertThat(day(3).options())
+        .isEqualTo(Map.of(mug, row(0, 2, 0, 1_000, -200), plate, row(0, 3, 0, 1_500, -300)));
+    assertAddsUp();
+  }
+
+  @Test
+  void replacementTakesOverTheRevenueAfterAReduction() {
     payByCard(cart(ada, mug, 2));
+    NewRefund scratch = NewRefund.empty().addReduction(mug, Money.of(200));
+    engine.orders().grantRefund(order, scratch, "scratch").orElseThrow();
     nextDay();
     engine.orders().exchange(order, ReturnedItem.toStock(mug, 1), plate, "x").orElseThrow();
-    assertThat(day(0).options()).isEqualTo(Map.of(mug, row(2, 0, 1_000, 0, 0)));
-    assertThat(day(1).options()).isEmpty();
-
     engine.orders().refundItems(order, List.of(ReturnedItem.toStock(plate, 1))).orElseThrow();
-    assertThat(day(1).options()).isEqualTo(Map.of(mug, row(0, 1, 0, 500, 0)));
+
+    assertThat(day(1).options())
+        .isEqualTo(Map.of(mug, row(-1, 0, -400, 0, 0), plate, row(1, 1, 400, 400, 0)));
+  }
+
+  @Test
+  void invoiceThatIsPaidAfterAnExchangeSellsTheReplacement() {
+    accept(cart(ada, mug, 2));
+    engine.orders().exchange(order, ReturnedItem.toStock(mug, 2), plate, "x").orElseThrow();
+    nextDay();
+    received("c", 1_000);
+
+    assertThat(day(0).options()).isEmpty();
+    assertThat(day(1).options()).isEqualTo(Map.of(plate, row(2, 0, 1_000, 0, 0)));
   }
 
   @Test

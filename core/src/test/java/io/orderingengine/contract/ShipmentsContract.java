@@ -6,13 +6,16 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.ShipmentNeedsKey;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -65,5 +68,21 @@ public abstract class ShipmentsContract extends StoreContract {
         () -> engine.orders().ship(order), new NotShippable(order, OrderStatus.CANCELLED));
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
     assertRejected(() -> engine.orders().ship(unknown), new OrderNotFound(unknown));
+  }
+
+  @Test
+  void repeatedCallWithoutAKeyDoesNotShipAReplacement() {
+    ProductOptionId small = option(100, 9);
+    ProductOptionId large = option(100, 9);
+    Orders orders = engine.orders();
+    OrderId id = orders.checkout(cart(user(200), small, 2)).orElseThrow().id();
+    orders.exchange(id, ReturnedItem.toStock(small, 2), large, "before").orElseThrow();
+    orders.ship(id).orElseThrow();
+    orders.exchange(id, ReturnedItem.toStock(large, 1), small, "after").orElseThrow();
+
+    assertRejected(() -> orders.ship(id), new ShipmentNeedsKey(id));
+
+    orders.ship(id, NewShipment.ofRest(), "replacement").orElseThrow();
+    assertThat(orders.ship(id).orElseThrow().state()).isEqualTo(OrderState.SHIPPED);
   }
 }

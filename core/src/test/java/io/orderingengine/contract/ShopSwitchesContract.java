@@ -2,7 +2,10 @@ package io.orderingengine.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.FailingTask;
+import io.orderingengine.Maintenance;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
@@ -11,6 +14,7 @@ import io.orderingengine.catalog.BestSeller;
 import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.ForwardingStore;
@@ -19,6 +23,7 @@ import io.orderingengine.spi.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -49,8 +54,13 @@ public abstract class ShopSwitchesContract extends StoreContract {
   /** Returns a cart of a shop in which both features are off. */
   private Checkout cartWithBothOff() {
     Checkout cart = cart(user(1_000), option(10, 100), 1);
-    start(builder().events(false).bestSellers(false));
+    switchBothOff(engine);
     return cart;
+  }
+
+  private static void switchBothOff(OrderingEngine process) {
+    process.maintenance().switchEventsOff();
+    process.maintenance().switchBestSellersOff();
   }
 
   private static OrderId buy(OrderingEngine process, Checkout cart) {
@@ -111,15 +121,50 @@ public abstract class ShopSwitchesContract extends StoreContract {
   }
 
   @Test
+  @Tag("storage")
+  void startingAProcessSwitchesNothingOff() {
+    Checkout cart = cart(user(1_000), option(10, 100), 1);
+
+    OrderId ofJob = buy(start(builder().events(false).bestSellers(false)), cart);
+    OrderId ofShop = buy(engine, cart);
+
+    assertThat(deliverPaid(engine)).containsExactlyInAnyOrder(ofJob, ofShop);
+    assertThat(engine.catalog().bestSellers(DAY, 5)).map(BestSeller::units).containsExactly(2L);
+  }
+
+  @Test
+  void workerReportsThatAnotherProcessHasSwitchedEventsOff() {
+    Maintenance worker = start(builder().eventDelivery(DISCARD)).maintenance();
+    assertThat(worker.runOnce().failures()).isEmpty();
+
+    engine.maintenance().switchEventsOff();
+
+    for (int run = 0; run < 3; run++) {
+      assertThat(worker.runOnce().failures())
+          .singleElement()
+          .satisfies(failure -> assertThat(failure.cause()).hasMessageContaining("events(true)"));
+    }
+    assertThat(worker.failingTasks())
+        .map(FailingTask::task)
+        .containsExactly(MaintenanceTask.EVENTS);
+    start(builder().events(true));
+    assertThat(worker.runOnce().failures()).isEmpty();
+  }
+
+  @Test
   void switchingOffAppliesToAllEnginesAndKeepsTheWaitingEvents() {
     Checkout cart = cart(user(1_000), option(10, 100), 1);
     OrderId earlier = buy(engine, cart);
     var counts = store.queries().chunk(Table.SALES, 0, 10);
 
-    OrderingEngine switcher = start(builder().events(false).bestSellers(false));
+    switchBothOff(start(builder()));
     buy(engine, cart);
 
-    assertThat(deliverPaid(switcher)).containsExactly(earlier);
+    List<OrderId> delivered = new CopyOnWriteArrayList<>();
+    var unused =
+        TestMaintenance.tryDeliverEvents(
+            start(builder().events(false)), Delivery.to(event -> delivered.add(event.orderId())));
+    assertThat(delivered).filteredOn(Objects::nonNull).containsExactly(earlier);
     assertThat(store.queries().chunk(Table.SALES, 0, 10)).isEqualTo(counts);
     OrderingEngine restarted = start(builder());
     assertThatIllegalStateException()
@@ -169,5 +214,7 @@ public abstract class ShopSwitchesContract extends StoreContract {
 
     OrderId order = buy(web, cart);
     assertThat(deliverPaid(worker)).containsExactly(order);
+    isFrozen.set(true);
+    assertThatThrownBy(worker.maintenance()::switchEventsOff).isInstanceOf(StoreException.class);
   }
 }

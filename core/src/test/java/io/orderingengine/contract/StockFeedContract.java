@@ -20,9 +20,11 @@ import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -86,7 +88,6 @@ public abstract class StockFeedContract extends StoreContract {
             StockLine.of("4", 8, 5),
             StockLine.of("5", -1),
             StockLine.of("6", 1),
-            StockLine.of("0", 8),
             StockLine.of("6", 2),
             StockLine.of("unknown", 1),
             StockLine.of("", 1));
@@ -130,6 +131,46 @@ public abstract class StockFeedContract extends StoreContract {
 
     assertThat(figures(outcomes)).containsExactly("CONFLICTING_COUNT", "2/0/0/0", "5/0/1/0");
     assertThat(outcomes.get("0").rejection()).contains(new ConflictingCount(ids.get(0), countedAt));
+  }
+
+  @Test
+  void equalLinesOfTwoWarehousesAreRejectedUnlessTheyAreEmpty() {
+    options(2);
+    List<StockLine> lines =
+        List.of(
+            StockLine.of("0", 8), StockLine.of("1", 0), StockLine.of("0", 8), StockLine.of("1", 0));
+
+    assertThat(figures(engine.catalog().setStockLevels(lines, tick())))
+        .containsExactly("INVALID_ITEM", "0/0/0/0");
+  }
+
+  @Test
+  void feedThatIsOlderThanAnOptionCountsOnlyIfNobodyHasStatedItsStock() {
+    Instant written = tick();
+    clock.advance(Duration.ofHours(1));
+    Map<String, ProductOptionId> ids = new HashMap<>();
+    Map.of("empty", 0, "opened", 5, "delivered", 0)
+        .forEach(
+            (sku, stock) -> {
+              var option = NewProductOption.only(Money.of(1), stock).externalId(sku);
+              ids.put(
+                  sku,
+                  engine
+                      .catalog()
+                      .add(NewProduct.named(sku).option(option))
+                      .orElseThrow()
+                      .onlyOption()
+                      .id());
+            });
+    tick();
+    engine.catalog().adjustStock(ids.get("delivered"), 7).orElseThrow();
+    List<StockLine> lines =
+        Stream.of("empty", "opened", "delivered").map(sku -> StockLine.of(sku, 12)).toList();
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(figures(engine.catalog().setStockLevels(lines, written)))
+          .containsExactly("12/0/0/0", "5/0/0/0", "7/0/0/0");
+    }
   }
 
   /** With this many old items and few open orders, a SQL store starts from the orders. */

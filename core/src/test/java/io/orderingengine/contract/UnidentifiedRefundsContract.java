@@ -19,6 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests stored refunds that were sent without recording the provider's id. */
 abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
@@ -114,6 +116,79 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     report(300);
     cancel();
     assertThat(pendingRefunds()).containsExactly("c 500");
+  }
+
+  /** Lets a handler that cannot list events find the cancellation of an order of 1,000. */
+  private PendingRefund cancelAfterReport(long earlier, long reported) {
+    provider.supportsListing = false;
+    received("c", 1_000);
+    refundWithoutAnId(earlier);
+    record(PaymentEvent.refunded("c", "re_doubt", Money.of(reported)));
+    cancel();
+    sendRefundsFor(HOUR);
+    assertThat(provider.requests()).isEmpty();
+    PendingRefund waiting = pending().get(0);
+    assertThat(waiting.status()).isEqualTo(PendingRefund.Status.NEEDS_OPERATOR);
+    assertThat(waiting.lastError()).contains("re_doubt", "retry");
+    return waiting;
+  }
+
+  private void retryAndSend() {
+    for (int round = 0; round < 2 && !pending().isEmpty(); round++) {
+      engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
+      sendRefundsFor(HOUR);
+    }
+  }
+
+  @Test
+  @Tag("storage")
+  void reportThatMayBeNewStopsTheNextRefundUntilTheOldOneIsRecorded() {
+    cancelAfterReport(300, 300);
+
+    record(PaymentEvent.refunded("c", "re_old", Money.of(300)));
+    retryAndSend();
+
+    assertThat(provider.refunds()).containsExactly("c 400");
+  }
+
+  @Test
+  void reportThatMayBeOldStopsTheNextRefundUntilTheOtherPartIsRecorded() {
+    cancelAfterReport(300, 100);
+
+    record(PaymentEvent.refunded("c", "re_rest", Money.of(200)));
+    retryAndSend();
+
+    assertThat(provider.refunds()).containsExactly("c 600", "c 100");
+  }
+
+  @Test
+  void operatorsRetryEndsTheDoubtForLaterRefundsToo() {
+    provider.supportsListing = false;
+    received("c", 1_000);
+    refundWithoutAnId(300);
+    report(300);
+    refund(100);
+    sendRefunds();
+    assertThat(provider.refunds()).isEmpty();
+
+    engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
+    sendRefunds();
+    cancel();
+    sendRefunds();
+
+    assertThat(provider.refunds()).containsExactly("c 100", "c 600");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"600, 600, c 400", "200, 300, c 500"})
+  void reportWhoseAmountShowsItsAgeStopsNothing(long earlier, long reported, String sent) {
+    provider.supportsListing = false;
+    received("c", 1_000);
+    refundWithoutAnId(earlier);
+    report(reported);
+    cancel();
+    sendRefunds();
+    assertThat(provider.refunds()).containsExactly(sent);
   }
 
   @Test
@@ -285,11 +360,13 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     refundWithoutAnId(500);
     report(300);
     refund(500);
+    sendRefunds();
+    engine.payments().retryRefund(pending().get(0).id()).orElseThrow(); // takes the 300 for new
     provider.responsesToLose = 1;
     sendRefunds();
     report(200);
     record(provider.events().get(0));
-    sendRefundsFor(HOUR);
+    retryAndSend();
 
     assertThat(provider.refunds()).containsExactly("c 200", "c 200", "c 100");
     assertThat(pendingRefunds()).isEmpty();
@@ -301,8 +378,7 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     timeOutAndReport(500, 300, 200);
     sendRefundsFor(HOUR);
     assertNeedsOperator("d300");
-    engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
-    sendRefundsFor(HOUR);
+    retryAndSend();
 
     assertThat(provider.refunds()).containsExactly("c 300");
     cancel();

@@ -4,8 +4,6 @@ import io.orderingengine.MaintenanceReport;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.memory.InMemoryStore;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
@@ -36,30 +34,29 @@ public final class TestShop extends ShopFixtures implements AutoCloseable {
    * Opens an empty shop with custom engine settings.
    *
    * @param settings configures the engine's builder, such as {@code engine ->
-   *     engine.sharedRefunds(true)}; the shop always uses its own store and clock, and logs a
-   *     warning if you set one
+   *     engine.sharedRefunds(true)}
+   * @throws IllegalArgumentException if the settings have a store or a clock, because the shop has
+   *     its own
    */
   public static TestShop open(UnaryOperator<OrderingEngineBuilder> settings) {
     var clock = SettableClock.at(START);
     var store = new TestStore();
     OrderingEngineBuilder builder =
         settings.apply(OrderingEngine.builder().manualMaintenance().events(true).bestSellers(true));
-    warnOfIgnoredSettings(builder);
+    requireNoStoreOrClock(builder);
     OrderingEngine engine =
         builder.store(new ScheduledFaultsStore(InMemoryStore.create(), store)).clock(clock).build();
     return new TestShop(engine, clock, store);
   }
 
-  private static void warnOfIgnoredSettings(OrderingEngineBuilder builder) {
-    Logger logger = System.getLogger("io.orderingengine.testing");
+  private static void requireNoStoreOrClock(OrderingEngineBuilder builder) {
     if (builder.hasStore()) {
-      logger.log(
-          Level.WARNING,
-          "TestShop ignores your store, and runs in memory; for a database, build an engine,"
-              + " and call ShopFixtures.over(engine)");
+      throw new IllegalArgumentException(
+          "TestShop has its own store in memory; for another store, build an engine, and call"
+              + " ShopFixtures.over(engine)");
     }
     if (builder.hasClock()) {
-      logger.log(Level.WARNING, "TestShop ignores your clock; call shop.clock().set(time)");
+      throw new IllegalArgumentException("TestShop has its own clock; call shop.clock().set(time)");
     }
   }
 

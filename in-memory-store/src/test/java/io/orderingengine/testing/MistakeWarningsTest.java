@@ -2,13 +2,11 @@ package io.orderingengine.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.TaxRates;
 import java.math.BigDecimal;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,17 +47,6 @@ final class MistakeWarningsTest {
   @AfterEach
   void stopListening() {
     logger.removeHandler(handler);
-  }
-
-  @Test
-  void ignoredStoreAndClockAreNamed() {
-    TestShop.open().close();
-    TestShop.open(builder -> builder.store(InMemoryStore.create())).close();
-    TestShop.open(builder -> builder.clock(Clock.systemUTC())).close();
-    assertThat(warnings)
-        .satisfiesExactly(
-            store -> assertThat(store).contains("ShopFixtures.over"),
-            clock -> assertThat(clock).contains("shop.clock()"));
   }
 
   @Test

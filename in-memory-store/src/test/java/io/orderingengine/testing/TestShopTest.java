@@ -1,6 +1,7 @@
 package io.orderingengine.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.orderingengine.OrderingEngine;
@@ -97,11 +98,9 @@ final class TestShopTest {
   }
 
   @Test
-  void customSettingsAreAppliedButCustomClockIsIgnored() {
+  void customSettingsAreApplied() {
     try (TestShop shop =
-        TestShop.open(
-            engine ->
-                engine.unpaidOrdersExpireAfter(Duration.ofDays(3)).clock(Clock.systemUTC()))) {
+        TestShop.open(engine -> engine.unpaidOrdersExpireAfter(Duration.ofDays(3)))) {
       Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 5).id(), 1);
       Order order = shop.engine().orders().place(cart).orElseThrow();
       assertThat(order.createdAt()).isEqualTo(TestShop.START);
@@ -127,5 +126,15 @@ final class TestShopTest {
               .run(buyer -> engine.orders().checkout(Checkout.by(buyer.id()).item(mug.id(), 1)));
       assertThat(race).hasToString("5 accepted, rejected: {OUT_OF_STOCK=3}");
     }
+  }
+
+  @Test
+  void ownStoreOrClockIsRefused() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TestShop.open(builder -> builder.store(InMemoryStore.create())))
+        .withMessageContaining("ShopFixtures.over");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> TestShop.open(builder -> builder.clock(Clock.systemUTC())))
+        .withMessageContaining("shop.clock()");
   }
 }

@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.catalog.EngineCatalog;
 import io.orderingengine.internal.catalog.PriceList;
 import io.orderingengine.internal.coupon.EngineCoupons;
@@ -15,9 +16,9 @@ import io.orderingengine.internal.engine.command.IdempotentCommand;
 import io.orderingengine.internal.engine.command.KeyedCommand;
 import io.orderingengine.internal.engine.gateway.BulkItem;
 import io.orderingengine.internal.engine.gateway.BulkJob;
-import io.orderingengine.internal.order.EnginePayments;
 import io.orderingengine.internal.order.OrderGateway;
-import io.orderingengine.internal.order.PaymentOperations;
+import io.orderingengine.internal.order.PaymentLines;
+import io.orderingengine.internal.order.mapper.Transfers;
 import io.orderingengine.internal.user.EngineUsers;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -28,17 +29,25 @@ import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/** Validates the commands of bulk jobs like the single calls, and starts the jobs. */
+/**
+ * One bulk job. Validates its commands like the single calls, and refuses a repeated key whose
+ * replay would hide a line.
+ */
 public final class EngineBulk implements BulkCommands {
   private final OrderGateway orders;
   private final PriceList prices;
+  private final PaymentLines payments;
+  private final Set<String> usedKeys = ConcurrentHashMap.newKeySet();
 
   public EngineBulk(OrderGateway orders) {
     this.orders = orders;
     prices = new PriceList(orders.reader());
+    payments = new PaymentLines(orders);
   }
 
   public <I, T> void run(
@@ -57,7 +66,9 @@ public final class EngineBulk implements BulkCommands {
 
   @Override
   public BulkCommand<Product> addProduct(NewProduct product, String key) {
-    return keyed(EngineCatalog.addCommand(product), key);
+    BulkCommand<Product> command = keyed(EngineCatalog.addCommand(product), key);
+    requireFirst("key", key);
+    return command;
   }
 
   @Override
@@ -82,12 +93,21 @@ public final class EngineBulk implements BulkCommands {
 
   @Override
   public BulkCommand<Order> recordPayment(OrderId orderId, PaymentEvent event) {
-    return orders.inBulk(orderId, PaymentOperations.record(Require.present("event", event)));
+    return payments.event(orderId, event);
   }
 
   @Override
   public BulkCommand<Order> recordTransfer(OrderId orderId, String reference, Money amount) {
-    return orders.inBulk(orderId, EnginePayments.transfer(reference, amount));
+    BulkCommand<Order> command = payments.transfer(orderId, reference, amount);
+    requireFirst("reference", Transfers.fold(reference));
+    return command;
+  }
+
+  private void requireFirst(String name, String key) {
+    if (!usedKeys.add(key)) {
+      throw new InvalidArgumentException(
+          name, key, "is that of an earlier item, so this item would not count");
+    }
   }
 
   private static <T> BulkCommand<T> keyed(IdempotentCommand<T> command, String key) {

@@ -181,7 +181,7 @@ record RecordStockCount(
 
   /**
    * Returns whether the count was made after the option's last one. The opening stock is treated as
-   * the first stock count.
+   * the first stock count, unless the option has never had a unit.
    */
   private boolean isNewest() {
     Instant countedAt = count.countedAt();
@@ -189,7 +189,18 @@ record RecordStockCount(
     if (countedAt == null) {
       return true;
     }
-    return last == null ? !countedAt.isBefore(snapshotRow().createdAt()) : countedAt.isAfter(last);
+    return last == null
+        ? !countedAt.isBefore(snapshotRow().createdAt()) || isUntouched()
+        : countedAt.isAfter(last);
+  }
+
+  /** Returns whether the shelf is empty, and nothing has changed it since the count. */
+  private boolean isUntouched() {
+    long incoming = incomingRow.stream().mapToLong(IncomingStockRow::units).sum();
+    return StockEditor.onHand(snapshot.stock(), incoming) == 0
+        && snapshot.shipped() == 0
+        && snapshot.adjusted() == 0
+        && snapshot.writtenOff() == 0;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.orderingengine.internal.catalog;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.SkuNotFound;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.catalog.StockLine;
 import io.orderingengine.exception.InvalidArgumentException;
@@ -22,6 +23,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Records the lines of a stock feed as a bulk job. Serves one call, on the caller's thread. */
@@ -29,7 +31,7 @@ final class StockFeed implements BatchLookup<StockLine, StockLevel> {
   private final CommandGateway gateway;
   private final StockCountRunner counts;
 
-  /** The SKUs that are listed with different figures. */
+  /** The SKUs that have several lines, of which one could hide another. */
   private final Set<String> ambiguous = new HashSet<>();
 
   /** The options of the lines that were looked up, and have no outcome yet. */
@@ -43,7 +45,8 @@ final class StockFeed implements BatchLookup<StockLine, StockLevel> {
   Map<String, Outcome<StockLevel>> run(Collection<StockLine> lines) {
     Map<String, StockLine> bySku = new LinkedHashMap<>();
     for (StockLine line : lines) {
-      if (!bySku.computeIfAbsent(line.sku(), sku -> line).equals(line)) {
+      StockLine first = bySku.putIfAbsent(line.sku(), line);
+      if (first != null && !(first.equals(line) && isEmpty(line))) {
         ambiguous.add(line.sku());
       }
     }
@@ -60,10 +63,14 @@ final class StockFeed implements BatchLookup<StockLine, StockLevel> {
     return Collections.unmodifiableMap(outcomes);
   }
 
+  private static boolean isEmpty(StockLine line) {
+    return line.onHand() == 0 && Objects.requireNonNullElse(line.incoming(), 0L) == 0;
+  }
+
   private BulkItem<?, StockLevel> item(StockLine line) {
     Require.text("sku", line.sku(), Require.TEXT);
     if (ambiguous.contains(line.sku())) {
-      throw new InvalidArgumentException("sku", line.sku(), "is listed twice, with other figures");
+      throw new InvalidArgumentException("sku", line.sku(), "is listed twice: add its lines up");
     }
     StockCount.requireFigures("onHand", line.onHand(), line.incoming());
     return new BulkItem<>(this, line);
@@ -93,7 +100,7 @@ final class StockFeed implements BatchLookup<StockLine, StockLevel> {
       commands.add(
           found.containsKey(line.sku())
               ? ofKnown.next()
-              : new UnknownSku<>(RecordStockCount.KIND, line.sku()));
+              : new RejectedLine<>(RecordStockCount.KIND, new SkuNotFound(line.sku())));
     }
     return commands;
   }

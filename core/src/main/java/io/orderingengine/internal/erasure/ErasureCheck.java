@@ -1,5 +1,6 @@
 package io.orderingengine.internal.erasure;
 
+import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderOutline;
@@ -11,14 +12,19 @@ import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.order.NotErasable;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
+import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.OrderRows;
+import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the business for which the shop still needs a user's name and address. */
@@ -45,19 +51,37 @@ record ErasureCheck(UserId userId, LatestRows rows) {
   }
 
   private List<OrderId> openOrders(List<OrderRows> page) {
-    List<Long> candidates =
-        page.stream().filter(ErasureCheck::mayBeOpen).map(each -> each.order().id()).toList();
-    if (candidates.isEmpty()) {
+    Set<Long> open = new HashSet<>(unfinished(page));
+    // Second, because cancelling an unfinished order can leave a refund.
+    RowIds ids = RowIds.of(page, each -> each.order().id());
+    List<RepaymentRow> ledger = rows.read(queries -> queries.ofOrders(Table.REPAYMENTS, ids));
+    LedgerConverter.pendingRefunds(ledger, rows.reader().now()).stream()
+        .filter(ErasureCheck::isForStaff)
+        .forEach(refund -> open.add(refund.orderId().value()));
+    return page.stream()
+        .map(each -> each.order().id())
+        .filter(open::contains)
+        .map(OrderId::of)
+        .toList();
+  }
+
+  private static boolean isForStaff(PendingRefund refund) {
+    return Transfer.isTransfer(refund.paymentId())
+        || refund.status() == PendingRefund.Status.NEEDS_OPERATOR;
+  }
+
+  private List<Long> unfinished(List<OrderRows> page) {
+    RowIds ids =
+        RowIds.of(
+            page.stream().filter(ErasureCheck::mayBeOpen).toList(), each -> each.order().id());
+    if (ids.isEmpty()) {
       return List.of();
     }
-    RowIds ids = RowIds.of(candidates, Long::longValue);
     var selection = StoredOrder.SELECTION.and(OrderParts.WRITE_OFFS);
-    List<Long> open =
-        rows.read(queries -> OrderLoader.load(ids, selection, queries)).stream()
-            .filter(ErasureCheck::isOpen)
-            .map(LoadedOrder::id)
-            .toList();
-    return candidates.stream().filter(open::contains).map(OrderId::of).toList();
+    return rows.read(queries -> OrderLoader.load(ids, selection, queries)).stream()
+        .filter(ErasureCheck::isOpen)
+        .map(LoadedOrder::id)
+        .toList();
   }
 
   /** An unpaid top-up needs no address, and its late payment becomes a stranded balance. */

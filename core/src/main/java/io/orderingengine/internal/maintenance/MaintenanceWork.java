@@ -118,6 +118,24 @@ public record MaintenanceWork(
     return switches.isOn(ShopFeature.EVENTS);
   }
 
+  /** Throws if the shop writes no events, because a delivery would then wait in vain. */
+  public boolean requireEvents() {
+    switches.tryRefresh();
+    if (!writesEvents()) {
+      throw ShopFeature.EVENTS.isOff();
+    }
+    return false;
+  }
+
+  public void switchOff(ShopFeature feature) {
+    var unused =
+        outsideTransaction(
+            () -> {
+              switches.switchOff(feature);
+              return feature;
+            });
+  }
+
   /**
    * Starts an event relay, and returns the action that closes it. {@code streaks} creates the
    * failure counter of each loop.

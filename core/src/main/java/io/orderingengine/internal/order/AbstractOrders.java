@@ -53,33 +53,41 @@ abstract class AbstractOrders {
     gateway = calls.gateway();
   }
 
+  private Outcome<Order> run(OrderId orderId, OrderOperation<Order> operation) {
+    return calls.run(orderId, operation).map(calls.finder()::shown);
+  }
+
+  private Outcome<Order> run(OrderId orderId, OrderOperation<Order> operation, String key) {
+    return calls.run(orderId, operation, key).map(calls.finder()::shown);
+  }
+
   public final Outcome<Order> pay(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.pay());
+    return run(orderId, OrderOperation.pay());
   }
 
   public final Outcome<Order> pay(OrderId orderId, String key) {
-    return calls.run(orderId, OrderOperation.pay(), key);
+    return run(orderId, OrderOperation.pay(), key);
   }
 
   public final Outcome<Order> payFromBalance(OrderId orderId, Money amount) {
     Require.notNegative("amount", Require.present("amount", amount).amount());
-    return calls.run(orderId, OrderOperation.payFromBalance(amount));
+    return run(orderId, OrderOperation.payFromBalance(amount));
   }
 
   public final Outcome<Order> applyCoupon(OrderId orderId, IssuedCouponId coupon) {
-    return calls.run(orderId, CouponOperations.apply(held(coupon)));
+    return run(orderId, CouponOperations.apply(held(coupon)));
   }
 
   public final Outcome<Order> claimCoupon(OrderId orderId, CouponId coupon) {
-    return calls.run(orderId, CouponOperations.apply(claimed(coupon)));
+    return run(orderId, CouponOperations.apply(claimed(coupon)));
   }
 
   public final Outcome<Order> payWithCoupon(OrderId orderId, IssuedCouponId coupon, String key) {
-    return calls.run(orderId, CouponOperations.pay(held(coupon)), key);
+    return run(orderId, CouponOperations.pay(held(coupon)), key);
   }
 
   public final Outcome<Order> payWithCoupon(OrderId orderId, CouponId coupon, String key) {
-    return calls.run(orderId, CouponOperations.pay(claimed(coupon)), key);
+    return run(orderId, CouponOperations.pay(claimed(coupon)), key);
   }
 
   private static ChosenCoupon.Choice held(IssuedCouponId coupon) {
@@ -120,19 +128,19 @@ abstract class AbstractOrders {
       }
       copy.put(change.getKey(), value);
     }
-    return calls.run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
+    return run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
   }
 
   public final Outcome<Order> removeCoupon(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.removeCoupon());
+    return run(orderId, OrderOperation.removeCoupon());
   }
 
   public final Outcome<Order> cancel(OrderId orderId) {
-    return calls.run(orderId, OrderOperation.cancel());
+    return run(orderId, OrderOperation.cancel());
   }
 
   public final Outcome<Order> cancel(OrderId orderId, String key) {
-    return calls.run(orderId, OrderOperation.cancel(), key);
+    return run(orderId, OrderOperation.cancel(), key);
   }
 
   public final Optional<Order> find(OrderId orderId) {

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order;
 
+import io.orderingengine.internal.engine.command.CommandLookup;
 import io.orderingengine.internal.engine.gateway.CommandGateway;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
@@ -30,9 +31,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 public final class EnginePayments implements Payments {
-  /** Leaves room in a payment id for the prefix, and for the number of a further use. */
-  private static final int MAX_REFERENCE = 240;
-
   private final OrderGateway calls;
   private final CommandGateway gateway;
   private volatile Runnable afterRetry = () -> {};
@@ -50,19 +48,25 @@ public final class EnginePayments implements Payments {
 
   @Override
   public Outcome<Order> recordTransfer(OrderId orderId, String reference, Money amount) {
-    return calls.run(orderId, transfer(reference, amount));
-  }
-
-  public static OrderOperation<Order> transfer(String reference, Money amount) {
-    Require.text("reference", reference, MAX_REFERENCE);
-    Require.positive("amount", Require.present("amount", amount).amount());
-    return TransferOperations.record(reference, amount);
+    TransferOperations.requireValid(reference, amount);
+    CommandLookup<Order> lookup =
+        queries ->
+            calls
+                .lookup(
+                    orderId,
+                    TransferOperations.record(Transfers.spelling(reference, queries), amount),
+                    null)
+                .command(queries);
+    return calls.run(PaymentOperations.RECORD, Require.present("orderId", orderId), lookup);
   }
 
   @Override
   public Optional<Transfer> findTransfer(String reference) {
     return Require.canMatch("reference", reference)
-        ? gateway.reader().read(queries -> Transfers.uses(reference, queries)).stream()
+        ? gateway
+            .reader()
+            .read(queries -> Transfers.uses(Transfers.spelling(reference, queries), queries))
+            .stream()
             .reduce((earlier, later) -> later)
         : Optional.empty();
   }

@@ -54,11 +54,14 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
   List<OrderHistoryEntry> visible(List<OrderHistoryEntry> history) {
     return history.stream()
         .filter(entry -> entry.type() != OrderHistoryType.WRITTEN_OFF)
-        .map(EngineUserOrders::withoutReason)
+        .map(EngineUserOrders::withoutNotes)
         .toList();
   }
 
-  private static OrderHistoryEntry withoutReason(OrderHistoryEntry entry) {
+  private static OrderHistoryEntry withoutNotes(OrderHistoryEntry entry) {
+    boolean namesHold =
+        entry.type() == OrderHistoryType.HOLD_PLACED
+            || entry.type() == OrderHistoryType.HOLD_RELEASED;
     return new OrderHistoryEntry(
         entry.type(),
         entry.time(),
@@ -67,7 +70,7 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
         entry.providerChange(),
         entry.units(),
         entry.paymentId(),
-        entry.reference(),
+        namesHold ? null : entry.reference(),
         /* reason= */ null);
   }
 

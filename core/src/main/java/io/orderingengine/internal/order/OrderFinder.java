@@ -43,7 +43,7 @@ public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
         queries ->
             id.apply(queries)
                 .map(found -> visible(found, queries))
-                .map(rows -> OrderConverter.order(rows, queries)));
+                .map(rows -> shown(OrderConverter.order(rows, queries))));
   }
 
   /**
@@ -77,7 +77,9 @@ public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
     return reader.read(
         queries ->
             visible(OrderLoader.load(ids, selection, queries)).stream()
-                .map(loaded -> view.apply(loaded, OrderConverter.order(StoredOrder.of(loaded))))
+                .map(
+                    loaded ->
+                        view.apply(loaded, shown(OrderConverter.order(StoredOrder.of(loaded)))))
                 .toList());
   }
 
@@ -85,7 +87,10 @@ public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
     return reader.page(
         request,
         (queries, keyset) ->
-            query.rows(queries, keyset).stream().map(OrderConverter::order).toList(),
+            query.rows(queries, keyset).stream()
+                .map(OrderConverter::order)
+                .map(this::shown)
+                .toList(),
         order -> new Position(order.createdAt(), order.id().value()),
         Function.identity());
   }
@@ -113,6 +118,11 @@ public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
 
   boolean isVisible(OrderRows rows) {
     return caller == null || rows.order().userId() == caller.value();
+  }
+
+  /** Returns the order as the caller may see it. The names of holds are the shop's own notes. */
+  Order shown(Order order) {
+    return caller == null || order.holds().isEmpty() ? order : OrderConverter.withoutHolds(order);
   }
 
   /** Checks the ids of a query for several orders. */

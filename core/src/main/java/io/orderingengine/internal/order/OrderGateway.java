@@ -4,29 +4,23 @@ import io.orderingengine.internal.engine.command.Command;
 import io.orderingengine.internal.engine.command.CommandLookup;
 import io.orderingengine.internal.engine.command.KeyedCommand;
 import io.orderingengine.internal.engine.command.NotFoundCommand;
-import io.orderingengine.internal.engine.gateway.BulkItem;
 import io.orderingengine.internal.engine.gateway.CommandGateway;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.PrefetchedOrder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.RepaymentRow;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +68,7 @@ public record OrderGateway(
     return run(operation.kind(), orderId, lookup(orderId, operation, Require.key(key)));
   }
 
-  private <T> Outcome<T> run(String kind, @Nullable OrderId orderId, CommandLookup<T> lookup) {
+  <T> Outcome<T> run(String kind, @Nullable OrderId orderId, CommandLookup<T> lookup) {
     return options.isDryRun()
         ? gateway.dryRun(lookup)
         : gateway.run(kind, orderId, call -> call.run(lookup));
@@ -115,8 +109,7 @@ public record OrderGateway(
         Optional.ofNullable(queries.find(Table.REPAYMENTS, id)).map(RepaymentRow::orderId);
   }
 
-  private <T> CommandLookup<T> lookup(
-      OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
+  <T> CommandLookup<T> lookup(OrderId orderId, OrderOperation<T> operation, @Nullable String key) {
     Require.present("orderId", orderId);
     return queries -> {
       LoadedOrder known =
@@ -125,7 +118,7 @@ public record OrderGateway(
     };
   }
 
-  private <T> Command<T> command(
+  <T> Command<T> command(
       OrderId orderId,
       @Nullable LoadedOrder known,
       OrderOperation<T> operation,
@@ -135,24 +128,6 @@ public record OrderGateway(
     }
     var command = new OrderCommand<>(PrefetchedOrder.of(known), operation, scope(), options);
     return key == null || options.isDryRun() ? command : new KeyedCommand<>(command, key);
-  }
-
-  /** Returns the item of a bulk job, all of whose operations must select the same parts. */
-  public <T> BulkItem<?, T> inBulk(OrderId orderId, OrderOperation<T> operation) {
-    return new BulkItem<Change<T>, T>(
-        this::commands, new Change<>(Require.present("orderId", orderId), operation));
-  }
-
-  private record Change<T>(OrderId orderId, OrderOperation<T> operation) {}
-
-  private <T> List<Command<T>> commands(List<Change<T>> changes, StoreQueries queries) {
-    RowIds ids = RowIds.of(changes, change -> change.orderId.value());
-    Map<Long, LoadedOrder> orders =
-        OrderLoader.load(ids, changes.get(0).operation.selection(), queries).stream()
-            .collect(Collectors.toMap(LoadedOrder::id, order -> order));
-    return changes.stream()
-        .map(each -> command(each.orderId, orders.get(each.orderId.value()), each.operation, null))
-        .toList();
   }
 
   /** Returns the scope of the caller's idempotency keys: the user id, or 0 for the shop. */

@@ -16,6 +16,7 @@ import io.orderingengine.spi.OpenPaymentRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
 import io.orderingengine.value.Rejection;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentOperations {
   /** No limit for {@link #refundStoreCredit}. Its stored fingerprint has no amount. */
   public static final long ALL_CREDIT = Long.MAX_VALUE;
+
+  static final String RECORD = "record payment event";
 
   private PaymentOperations() {}
 
@@ -94,16 +97,18 @@ public final class PaymentOperations {
   }
 
   public static OrderOperation<Order> record(PaymentEvent event) {
-    return recording(List.of(event.paymentId()), update -> update.decide(update.record(event)));
+    return recording(
+        List.of(Table.OUTSIDE_PAYMENTS.key(event.paymentId())),
+        update -> update.decide(update.record(event)));
   }
 
   /** Returns an operation that records an event, and is a replay if it changes nothing. */
   static OrderOperation<Order> recording(
-      List<String> paymentIds, Function<OrderUpdate, Decision<Order>> body) {
+      List<UniqueKey<?>> rows, Function<OrderUpdate, Decision<Order>> body) {
     return PaymentOperations.<Order>deciding(
-            "record payment event",
+            RECORD,
             (order, keys) -> {
-              paymentIds.forEach(id -> keys.row(Table.OUTSIDE_PAYMENTS.key(id)));
+              rows.forEach(keys::row);
               keys.row(Table.SETTINGS, ShopSetting.REFUND_TRACKING.id());
             },
             update -> {
@@ -123,7 +128,7 @@ public final class PaymentOperations {
   public static OrderOperation<Boolean> completeRefund(
       RefundScheduler.Attempt attempt, PaymentEvent refunded, String error) {
     return onLedger(
-        "record payment event",
+        RECORD,
         refunded.paymentId(),
         update -> {
           var results = new FailedAttemptRecorder(update.order().ledger());

@@ -129,7 +129,9 @@ final class ReplaceOrder implements IdempotentCommand<Order> {
     DecisionContext after = context.after(cancelled.changes());
     Decision<Order> placed = next.holding(holds(old, next, context)).decide(after);
 
-    if (placed instanceof Decision.Accept<Order> accepted && !cancelled.changes().isEmpty()) {
+    // An order that had already ended needs a link only to lead from its holds to the new ones.
+    boolean isLinked = !cancelled.changes().isEmpty() || !oldHolds(old, context).isEmpty();
+    if (isLinked && placed instanceof Decision.Accept<Order> accepted) {
       old.passOn(accepted.value(), after);
     }
     return placed.withChanges(after.changes());
@@ -144,8 +146,11 @@ final class ReplaceOrder implements IdempotentCommand<Order> {
 
   /** A customer must not escape a review by changing her items. */
   private static Holds holds(ReplacedOrder old, PlaceOrder next, DecisionContext context) {
-    return HoldEncoding.decode(context.get(Table.ORDERS, old.id().value()))
-        .plus(next.checkout().holds());
+    return oldHolds(old, context).plus(next.checkout().holds());
+  }
+
+  private static Holds oldHolds(ReplacedOrder old, DecisionContext context) {
+    return HoldEncoding.decode(context.get(Table.ORDERS, old.id().value()));
   }
 
   @Override

@@ -1,6 +1,10 @@
 package io.orderingengine.internal.order;
 
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.internal.engine.command.Decision;
+import io.orderingengine.internal.engine.command.DecisionContext;
+import io.orderingengine.internal.order.ledger.PaymentLedger;
+import io.orderingengine.internal.order.ledger.ProviderPayment;
 import io.orderingengine.internal.order.mapper.CorrectionRows;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
@@ -10,9 +14,12 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.Transfer;
+import io.orderingengine.spi.CommandKeyRow;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Table;
+import io.orderingengine.spi.UniqueKey;
+import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.function.Predicate;
@@ -20,29 +27,72 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link OrderOperation}s on an order's transfers. */
 final class TransferOperations {
+  /** Leaves room in a payment id for the prefix, and for the number of a further use. */
+  private static final int MAX_REFERENCE = 240;
+
+  /** The kind of the keys that keep two concurrent calls from storing two spellings. */
+  private static final String SPELLING = "transfer reference";
+
   private TransferOperations() {}
 
+  static void requireValid(String reference, Money amount) {
+    if (!Transfer.isTransactionId(Require.text("reference", reference, MAX_REFERENCE))) {
+      throw new InvalidArgumentException(
+          "reference", reference, "is a placeholder: give the transfer an id of its own");
+    }
+    Require.positive("amount", Require.present("amount", amount).amount());
+  }
+
+  /**
+   * Returns the operation for a reference in its {@linkplain Transfers#spelling stored spelling}.
+   */
   static OrderOperation<Order> record(String reference, Money amount) {
     String first = Transfer.paymentIdOf(reference);
     return PaymentOperations.recording(
-        List.of(first, reference),
-        update -> {
-          // A stored statement can have its lines as provider payments, under their bare ids.
-          OutsidePaymentRow bare = update.context().find(Table.OUTSIDE_PAYMENTS.key(reference));
-          if (bare != null && update.context().find(Table.OUTSIDE_PAYMENTS.key(first)) == null) {
-            return Decision.reject(
-                new PaymentOfAnotherOrder(reference, OrderId.of(bare.orderId())));
-          }
-          String id = paymentId(reference, amount, update);
-          if (id == null) {
-            return Decision.needsRows();
-          }
-          OrderId owner = update.otherOwner(id);
-          return update.decide(
-              owner == null
-                  ? update.order().eventsOf(id).recordOnce(PaymentEvent.received(id, amount))
-                  : new PaymentOfAnotherOrder(id, owner));
-        });
+        List.of(
+            Table.OUTSIDE_PAYMENTS.key(first),
+            Table.OUTSIDE_PAYMENTS.key(reference),
+            claimOf(reference)),
+        update ->
+            update.context().find(Table.OUTSIDE_PAYMENTS.key(first)) == null
+                ? recordFirstUse(reference, amount, update)
+                : recordUse(reference, amount, update));
+  }
+
+  private static UniqueKey<CommandKeyRow> claimOf(String reference) {
+    return Table.COMMAND_KEYS.key(0L, SPELLING, Transfers.fold(reference));
+  }
+
+  private static Decision<Order> recordFirstUse(
+      String reference, Money amount, OrderUpdate update) {
+    DecisionContext context = update.context();
+    // A stored statement can have its lines as provider payments, under their bare ids.
+    OutsidePaymentRow bare = context.find(Table.OUTSIDE_PAYMENTS.key(reference));
+    if (bare != null) {
+      return Decision.reject(new PaymentOfAnotherOrder(reference, OrderId.of(bare.orderId())));
+    }
+    if (context.find(claimOf(reference)) != null) {
+      return Decision.outdated(); // another spelling was stored since the lookup
+    }
+    Decision<Order> decision = recordUse(reference, amount, update);
+    long orderId = update.order().facts().id().value();
+    var claim =
+        new CommandKeyRow(0, SPELLING, Transfers.fold(reference), SPELLING, orderId, context.now());
+    return decision.changes().isEmpty()
+        ? decision
+        : decision.withChanges(decision.changes().with(Table.COMMAND_KEYS, claim));
+  }
+
+  private static Decision<Order> recordUse(String reference, Money amount, OrderUpdate update) {
+    String id = paymentId(reference, amount, update);
+    if (id == null) {
+      return Decision.needsRows();
+    }
+    OrderId owner = update.otherOwner(id);
+    return update.decide(
+        owner == null
+            ? update.order().eventsOf(id).recordOnce(PaymentEvent.received(id, amount))
+            : new PaymentOfAnotherOrder(id, owner));
   }
 
   /**
@@ -82,12 +132,30 @@ final class TransferOperations {
             "correct payment",
             null,
             update ->
-                update.decide(update.order().correctPayment(paymentId, total, update.termStart())))
+                update.decide(
+                    update
+                        .order()
+                        .correctPayment(
+                            spelling(paymentId, update.order().ledger()),
+                            total,
+                            update.termStart())))
         .reading(OrderParts.of(OrderPart.CHANGES))
         .preparing(
             (order, context) -> {
               CorrectionRows.dateAfterLastChange(order, context);
               return true;
             });
+  }
+
+  private static String spelling(String paymentId, PaymentLedger ledger) {
+    return ledger.hasPayment(paymentId) || !Transfer.isTransfer(paymentId)
+        ? paymentId
+        : ledger.payments().stream()
+            .map(ProviderPayment::id)
+            .filter(
+                id ->
+                    Transfer.isTransfer(id) && Transfers.fold(id).equals(Transfers.fold(paymentId)))
+            .findAny()
+            .orElse(paymentId);
   }
 }

@@ -4,6 +4,7 @@ import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.report.Invoice;
 import io.orderingengine.report.OpenInvoice;
 import io.orderingengine.spi.RowIds;
@@ -12,8 +13,10 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,7 +40,8 @@ record InvoiceReader(QueryGateway reader) {
     return new TimeSlices.Found<>(
         orders.size(),
         () ->
-            documents(orders)
+            walks(orders)
+                .flatMap(InvoiceReader::documentsOf)
                 .filter(each -> !each.issuedAt().isBefore(from) && each.issuedAt().isBefore(before))
                 .sorted(OLDEST_FIRST)
                 .toList());
@@ -45,35 +49,49 @@ record InvoiceReader(QueryGateway reader) {
 
   /** Returns the latest invoice of each order, all of which have had a shipment. */
   List<OpenInvoice> open(List<Order> orders, ZoneId zone) {
-    Map<OrderId, Invoice> latest =
-        documents(RowIds.of(orders, order -> order.id().value()))
-            .filter(each -> each.type() == Invoice.Type.INVOICE)
-            .collect(Collectors.toMap(Invoice::orderId, each -> each, (first, later) -> later));
+    Map<OrderId, Order> byId = orders.stream().collect(Collectors.toMap(Order::id, order -> order));
     LocalDate today = LocalDate.ofInstant(reader.now(), zone);
-    return orders.stream()
-        .flatMap(
-            order ->
-                Stream.ofNullable(latest.get(order.id()))
-                    .map(invoice -> open(order, invoice, today, zone)))
-        .toList();
+    Map<OrderId, OpenInvoice> open = new HashMap<>();
+    walks(RowIds.of(orders, order -> order.id().value()))
+        .forEach(
+            walk -> {
+              Order order = Objects.requireNonNull(byId.get(walk.order().facts().id()));
+              documentsOf(walk)
+                  .filter(each -> each.type() == Invoice.Type.INVOICE)
+                  .forEach(each -> open.put(order.id(), open(order, each, walk, today, zone)));
+            });
+    return orders.stream().flatMap(order -> Stream.ofNullable(open.get(order.id()))).toList();
   }
 
-  private static OpenInvoice open(Order order, Invoice invoice, LocalDate today, ZoneId zone) {
+  /**
+   * A voided shipment keeps its invoice, because a closed day never changes, but starts no term.
+   */
+  private static OpenInvoice open(
+      Order order, Invoice invoice, MoneyWalk walk, LocalDate today, ZoneId zone) {
     LocalDate day = LocalDate.ofInstant(invoice.issuedAt(), zone);
     Integer term = order.termDays();
+    Instant shippedAt =
+        walk.loaded().shipments().stream()
+            .filter(shipment -> shipment.voidedAt() == null)
+            .map(Shipment::createdAt)
+            .min(Instant::compareTo)
+            .orElse(null);
+    LocalDate dueOn =
+        term == null || shippedAt == null
+            ? null
+            : LocalDate.ofInstant(shippedAt, zone).plusDays(term);
     return new OpenInvoice(
-        order,
-        invoice.key(),
-        day,
-        term == null ? null : day.plusDays(term),
-        Math.max(0, ChronoUnit.DAYS.between(day, today)));
+        order, invoice.key(), day, dueOn, Math.max(0, ChronoUnit.DAYS.between(day, today)));
   }
 
-  private Stream<Invoice> documents(RowIds orders) {
+  private Stream<MoneyWalk> walks(RowIds orders) {
     return orders
         .chunks()
         .map(ids -> reader.read(queries -> MoneyWalk.readWhole(ids, OrderTaxes.PARTS, queries)))
-        .flatMap(List::stream)
-        .flatMap(walk -> walk.derive(() -> new OrderInvoices(walk).all()).stream());
+        .flatMap(List::stream);
+  }
+
+  private static Stream<Invoice> documentsOf(MoneyWalk walk) {
+    return walk.derive(() -> new OrderInvoices(walk).all()).stream();
   }
 }

@@ -9,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
@@ -154,7 +155,7 @@ final class ChargesTrade {
       case 16 -> enter(book, "return unpaid", desk.returnAllUnpaid(id));
       case 17 -> enter(book, "accept", engine().orders().acceptUnpaid(id));
       case 18, 19 -> {
-        enter(book, "ship", engine().orders().ship(id));
+        enter(book, "ship", engine().orders().ship(id, NewShipment.ofRest(), key()));
         enter(book, "write off", engine().payments().writeOff(id));
       }
       case 20 -> enter(book, "collect", engine().payments().collect(id, key()));

@@ -11,10 +11,12 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.order.ShipmentNeedsKey;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
@@ -361,7 +363,7 @@ final class RandomTrade {
 
   private void shipRest() {
     if (order.lines.stream().anyMatch(line -> line.toShip > 0)
-        && trade.expect(order.mayShip(), "ship the rest", orders().ship(order.id))) {
+        && trade.expect(order.mayShip(), "ship the rest", shipRest(order.id))) {
       List<Shipment> all = orders().shipments(order.id);
       books.options.forEach(
           option -> order.ship(all.get(all.size() - 1).id(), option, Long.MAX_VALUE));
@@ -381,5 +383,12 @@ final class RandomTrade {
       order.parcels.remove(id).forEach((line, units) -> line.ship(-units));
       order.writeOff.end();
     }
+  }
+
+  private Outcome<?> shipRest(OrderId id) {
+    Outcome<Order> plain = orders().ship(id);
+    return plain.rejection().orElse(null) instanceof ShipmentNeedsKey
+        ? orders().ship(id, NewShipment.ofRest(), trade.key())
+        : plain;
   }
 }

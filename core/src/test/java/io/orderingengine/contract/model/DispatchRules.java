@@ -23,7 +23,10 @@ record DispatchRules(ReferenceModel model, OrderRules orders, UnpaidOrderRules u
   }
 
   private String apply(Call.OnDispatch call, Order order) {
-    if (call instanceof Call.Hold c) {
+    if (order.successor != null
+        && (call instanceof Call.Hold || call instanceof Call.ReleaseHold)) {
+      return ResultFormat.rejection("ALREADY_REPLACED", order.id, order.successor.id);
+    } else if (call instanceof Call.Hold c) {
       return hold(order, c.name());
     } else if (call instanceof Call.ReleaseHold c) {
       return release(order, c.name());

@@ -143,6 +143,9 @@ final class OrderRules {
       return ResultFormat.line("order", order.id);
     }
     String rejection = checkShippable(order, false);
+    if (rejection == null && order.shippedItems > 0) {
+      return ResultFormat.rejection("SHIPMENT_NEEDS_KEY", order.id);
+    }
     return rejection == null ? send(order) : rejection;
   }
 

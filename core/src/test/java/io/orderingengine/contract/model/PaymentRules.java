@@ -267,7 +267,8 @@ final class PaymentRules {
     }
     if (order.accepted == null) {
       Instant start = order.reopenedAt == null ? order.created : order.reopenedAt;
-      order.expires = model.now.plus(Duration.between(start, order.expires));
+      Duration term = Duration.between(start, order.expires);
+      order.expires = model.now.plus(Collections.max(List.of(term, Duration.ofDays(7))));
     }
     order.reopenedAt = model.now;
     order.status = "PLACED";

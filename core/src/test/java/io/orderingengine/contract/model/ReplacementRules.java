@@ -88,7 +88,11 @@ record ReplacementRules(
   private String orderOnce(Order old, Supplier<String> check, Supplier<String> place) {
     String rejection = checkOld();
     if (rejection == null && old.is("CANCELLED")) {
-      return place.get();
+      String result = place.get();
+      if (ResultFormat.isAccepted(result) && !old.holds.isEmpty()) {
+        link(old);
+      }
+      return result;
     }
     rejection = rejection != null ? rejection : asIfCancelled(old, check);
     if (rejection != null) {
@@ -100,12 +104,16 @@ record ReplacementRules(
     }
     orders.cancel(old);
     String result = place.get();
-    old.successor = model.rows.orders.get((long) model.rows.orders.size());
-    old.successor.replacements = old.replacements + 1;
+    link(old);
     if (passesClaim) {
       old.issued.claimedBy = old.successor;
     }
     return result;
+  }
+
+  private void link(Order old) {
+    old.successor = model.rows.orders.get((long) model.rows.orders.size());
+    old.successor.replacements = old.replacements + 1;
   }
 
   /**

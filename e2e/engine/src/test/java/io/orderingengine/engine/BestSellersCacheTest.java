@@ -94,8 +94,8 @@ class BestSellersCacheTest {
 
   @Test
   void queryThrowsIfBestSellersAreDisabled() {
-    try (OrderingEngine plain =
-        OrderingEngine.builder().manualMaintenance().store(store).bestSellers(false).build()) {
+    try (OrderingEngine plain = OrderingEngine.builder().manualMaintenance().store(store).build()) {
+      plain.maintenance().switchBestSellersOff();
       assertThatThrownBy(() -> plain.catalog().bestSellers(WINDOW, 5))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("bestSellers(true)");

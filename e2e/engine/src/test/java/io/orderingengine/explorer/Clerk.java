@@ -8,6 +8,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.ShipmentNeedsKey;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
@@ -141,6 +142,9 @@ final class Clerk {
     NewShipment parcel = NewShipment.of(shop.mug, units);
     Outcome<?> plain =
         units == shop.toShip() ? orders.ship(shop.id) : orders.ship(shop.id, parcel, shop.newId());
+    if (plain.rejection().orElse(null) instanceof ShipmentNeedsKey) {
+      plain = orders.ship(shop.id, parcel, shop.newId());
+    }
     shop.require(
         plain.isAccepted() != (isReversed || shop.isHeld),
         "exactly a chargeback or a hold stops a plain shipment");

@@ -5,6 +5,8 @@ import static io.orderingengine.order.OrderState.AWAITING_SHIPMENT;
 import static io.orderingengine.order.OrderState.EXPIRED;
 import static io.orderingengine.order.OrderState.PAYMENT_REVERSED;
 import static java.time.ZoneOffset.UTC;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -12,6 +14,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.Orders;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Payments;
@@ -20,15 +23,19 @@ import io.orderingengine.payment.Transfer;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
+import io.orderingengine.value.InvalidItem;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.RejectedException;
+import io.orderingengine.value.Rejection;
+import io.orderingengine.value.SearchText;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -36,6 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the bank statement snippets of docs/integrations/providers.md. Each order costs 1,000. */
@@ -87,15 +95,25 @@ final class BankStatementPageTest {
   // end::checkedReference[]
 
   // tag::bank[]
-  void importStatement(List<BankLine> lines) {
+  void importStatement(List<BankLine> statement) {
+    Map<String, Long> uses =
+        statement.stream().collect(groupingBy(line -> SearchText.foldId(line.id()), counting()));
+    List<BankLine> lines = new ArrayList<>();
+    for (BankLine line : statement) {
+      if (Transfer.isTransactionId(line.id()) && uses.get(SearchText.foldId(line.id())) == 1) {
+        lines.add(line);
+      } else {
+        askStaff(line, "The line has no id of its own."); // such as NONREF
+      }
+    }
     engine.inBulk(
         lines.stream().filter(line -> line.amount().isPositive()).toList(),
         (bulk, line) -> bulk.recordTransfer(orderOf(line.reference()), line.id(), line.amount()),
-        (line, outcome) -> {
-          if (!outcome.isAccepted() && !isRecorded(line)) {
-            askStaff(line, outcome.rejection().orElseThrow().message());
-          }
-        });
+        (line, outcome) ->
+            outcome
+                .rejection()
+                .filter(problem -> !isRecorded(line, problem))
+                .ifPresent(problem -> askStaff(line, problem.message())));
     for (BankLine line : lines) {
       try {
         if (!line.amount().isPositive()) {
@@ -107,12 +125,10 @@ final class BankStatementPageTest {
     }
   }
 
-  boolean isRecorded(BankLine line) {
-    if (line.id().isBlank()) {
-      return false;
-    }
+  boolean isRecorded(BankLine line, Rejection problem) {
     Optional<Money> recorded = payments.findTransfer(line.id()).map(Transfer::recorded);
-    return recorded.equals(Optional.of(line.amount()))
+    boolean namesNoOrder = problem instanceof InvalidItem || problem instanceof OrderNotFound;
+    return (namesNoOrder && recorded.equals(Optional.of(line.amount()))) // by staff
         || orders.findByPaymentReference(line.id()).isPresent(); // as a provider's payment
   }
 
@@ -293,9 +309,23 @@ final class BankStatementPageTest {
 
     assertThat(forStaff)
         .containsExactly(
-            "text", "empty", "long", "unknown order", "", "zero", "unknown original", "outgoing");
+            "", "text", "empty", "long", "unknown order", "zero", "unknown original", "outgoing");
     assertThat(find(order).state()).isEqualTo(AWAITING_SHIPMENT);
     assertThat(refunds()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NONREF, NONREF", "B-1, B-1", "B-1, b-1"})
+  void linesThatShareAnIdReachStaff(String first, String second) {
+    importStatement(List.of(line(first, 1_000, order), line(second, 1_000, other)));
+    assertThat(forStaff).containsExactly(first, second);
+  }
+
+  @Test
+  void idOfAnEarlierStatementReachesStaffIfTheLineNamesAnotherOrder() {
+    importStatement(List.of(line("B-1", 1_000, order)));
+    importStatement(List.of(line("B-1", 1_000, other), line("NONREF", 1_000, other)));
+    assertThat(forStaff).containsExactlyInAnyOrder("B-1", "NONREF");
   }
 
   @Test

@@ -24,6 +24,7 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Totals;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
@@ -32,6 +33,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.RejectedException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Collections;
@@ -258,5 +260,73 @@ final class EverydayRecipesTest {
       }
     }
     // end::bonus[]
+    // tag::bonusAfterChargeback[]
+    if (event.type() == EventType.ORDER_MONEY_CHANGED
+        && engine.orders().find(event.orderId()).orElseThrow().topsUpBalance()) {
+      for (RecordedPaymentEvent each : engine.payments().history(event.orderId())) {
+        long balance = engine.balances().find(event.userId()).orElseThrow().amount().amount();
+        Money bonus = Money.of(Math.min(balance, each.event().amount().amount() / 10));
+        if (each.event().type() == PaymentEvent.Type.REVERSED && bonus.isPositive()) {
+          String key = "bonus-of-" + each.event().id(); // a repeat is replayed or rejected
+          var unused = engine.balances().withdraw(event.userId(), bonus, key);
+        }
+      }
+    }
+    // end::bonusAfterChargeback[]
+  }
+
+  // tag::payOutWithoutBonus[]
+  /** Pays out an amount, and takes back the bonus that it has earned. */
+  void payOut(UserId userId, Money amount, String key) {
+    Money bonus = Money.of((amount.amount() + 9) / 10);
+    jdbi.useTransaction(
+        handle -> {
+          engine.balances().withdraw(userId, bonus, key).orElseThrow();
+          engine.balances().payOut(userId, amount, key).orElseThrow();
+        });
+  }
+
+  // end::payOutWithoutBonus[]
+
+  private OrderId topUpWithBonus(UserId user, String key) {
+    MaintenanceSettings.of(engine.maintenance())
+        .eventDelivery(Delivery.to(event -> giveBonus(engine, event)));
+    OrderId topUp = engine.balances().placeTopUp(user, Money.of(1_000), key).orElseThrow().id();
+    engine.payments().record(topUp, PaymentEvent.received(key, Money.of(1_000))).orElseThrow();
+    engine.maintenance().runOnce().orElseThrow();
+    assertThat(engine.balances().find(user).orElseThrow().amount()).isEqualTo(Money.of(1_100));
+    return topUp;
+  }
+
+  @Test
+  void payoutsAndChargebacksLeaveNoBonus() {
+    UserId bob = shop.user("Bob", 0).id();
+    for (String round : List.of("first", "second")) {
+      topUpWithBonus(bob, round);
+      payOut(bob, Money.of(1_000), round);
+      payOut(bob, Money.of(1_000), round);
+    }
+
+    OrderId disputed = topUpWithBonus(bob, "third");
+    engine
+        .payments()
+        .record(disputed, PaymentEvent.reversed("third", "dp", Money.of(1_000)))
+        .orElseThrow();
+    engine.maintenance().runOnce().orElseThrow();
+
+    assertThat(engine.balances().find(bob).orElseThrow().amount()).isEqualTo(Money.ZERO);
+  }
+
+  @Test
+  void spentBonusLowersThePayout() {
+    UserId bob = shop.user("Bob", 0).id();
+    topUpWithBonus(bob, "pi");
+    engine.balances().withdraw(bob, Money.of(100)).orElseThrow();
+
+    assertThatThrownBy(() -> payOut(bob, Money.of(1_000), "all"))
+        .isInstanceOf(RejectedException.class);
+    payOut(bob, Money.of(909), "most");
+
+    assertThat(engine.balances().find(bob).orElseThrow().amount()).isEqualTo(Money.ZERO);
   }
 }

@@ -121,7 +121,7 @@ final class HoldsPageTest {
       case ORDER_PAID, ORDER_RELEASED, ORDER_MONEY_CHANGED -> {
         Order order = orders.find(event.orderId()).orElseThrow();
         if (order.state() == OrderState.AWAITING_SHIPMENT && order.status() == OrderStatus.PAID) {
-          orders.ship(order.id()).orElseThrow();
+          orders.ship(order.id(), NewShipment.ofRest(), "event-" + event.id()).orElseThrow();
         }
       }
       case ORDER_SHIPPED -> mailDownloads(event.orderId());

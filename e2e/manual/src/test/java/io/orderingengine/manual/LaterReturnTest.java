@@ -7,6 +7,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
@@ -307,7 +308,11 @@ final class LaterReturnTest {
     if (find(orderId).toPay().isPositive()) {
       shop.payByCard(orderId);
     }
-    return orders.ship(orderId).orElseThrow().id();
+    return orders
+        .ship(
+            orderId, NewShipment.ofRest(), "parcel-" + orders.find(orderId).orElseThrow().version())
+        .orElseThrow()
+        .orderId();
   }
 
   /** Returns units, and returns what their refund sends to the card. */

@@ -78,7 +78,7 @@ final class OrderDetailsPageTest {
   void pageAddsUpAfterAnExchangeAndAReturn() {
     orders.ship(orderId).orElseThrow();
     orders.exchange(orderId, ReturnedItem.toStock(mugId, 1), cupId, "exchange").orElseThrow();
-    orders.ship(orderId).orElseThrow();
+    orders.ship(orderId, NewShipment.ofRest(), "cup").orElseThrow();
     NewRefund oneMug = NewRefund.empty().item(ReturnedItem.toStock(mugId, 1));
     orders.grantRefund(orderId, oneMug, "return").orElseThrow();
 

@@ -27,13 +27,14 @@ import org.springframework.util.unit.DataSize;
  * @param reserveConnections Whether the store reserves up to two connections from the pool.
  * @param switchMultiQueries Whether the store may allow multi-statement queries on a MySQL
  *     connection while its own statements run.
- * @param events Switches the transactional outbox on or off for all applications of the shop. By
- *     default, an OrderingEventHandler bean switches it on, and other applications follow the shop.
+ * @param events Switches the transactional outbox on for all applications of the shop; with false,
+ *     this application delivers no events. By default, an OrderingEventHandler bean switches it on,
+ *     and other applications follow the shop.
  * @param metadataEvents Whether a change of an order's metadata writes an event, if events are on.
  * @param sharedRefunds Whether refunds of new orders are split proportionally between the balance
  *     and provider payments. By default provider payments are refunded first.
- * @param bestSellers Switches the counting for catalog().bestSellers() on or off for all
- *     applications of the shop. By default, the application follows the shop.
+ * @param bestSellers Switches the counting for catalog().bestSellers() on for all applications of
+ *     the shop. By default, the application follows the shop.
  * @param commandTimeout How long a command may wait in the queue and for locked rows.
  * @param lockTimeout How long a command inside a transaction may wait for locked rows, by default
  *     the command timeout. Outside transactions, the lock wait of each attempt, by default 250 ms.

@@ -3,6 +3,7 @@ package io.orderingengine.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
@@ -27,7 +28,7 @@ final class StripeAfterSalesTest extends StripeFixture {
     assertThat(stripe.createPaymentIntent(order)).isEmpty();
 
     int requests = account.requests();
-    engine.orders().ship(order).orElseThrow();
+    engine.orders().ship(order, NewShipment.ofRest(), "replacement").orElseThrow();
     runMaintenanceAfter(Duration.ofHours(1));
     assertThat(account.requests()).isEqualTo(requests);
 

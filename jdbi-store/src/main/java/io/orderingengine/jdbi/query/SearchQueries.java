@@ -83,8 +83,23 @@ final class SearchQueries {
     return RowIds.of(ids, id -> id);
   }
 
+  /** Reads the index in pages, so that one seek serves many references. */
+  List<String> paymentIds(String prefix, List<String> folded) {
+    IndexPages index =
+        index(Table.OUTSIDE_PAYMENTS, "t.reference", folded.size() == 1 ? 100 : 1_000);
+    return folded.stream()
+        .distinct()
+        .flatMap(
+            text -> SpellingSearch.find(prefix, text, /* skipsSeparators= */ false, index).stream())
+        .toList();
+  }
+
   /** Returns the values of an indexed column that differ from the text only in case and padding. */
   List<String> spellings(Table<?> table, String column, String text, boolean skipsSeparators) {
+    return SpellingSearch.find("", text, skipsSeparators, index(table, column, 1));
+  }
+
+  private IndexPages index(Table<?> table, String column, int pageSize) {
     String sql =
         "SELECT %s FROM %s AS t WHERE %s >= %s%s ORDER BY %3$s%s"
             .formatted(
@@ -93,17 +108,13 @@ final class SearchQueries {
                 syntax.inBinaryOrder(column),
                 syntax.stringPlaceholder(),
                 syntax.noCacheCondition(),
-                syntax.nthRowClause(1));
-    return SpellingSearch.find(
-        text,
-        skipsSeparators,
+                pageSize == 1 ? syntax.nthRowClause(1) : " LIMIT " + pageSize);
+    return new IndexPages(
+        pageSize,
         from ->
-            runner
-                .list(
-                    sql,
-                    List.of(syntax.toParameter(from)),
-                    (row, context) -> Objects.requireNonNull(syntax.readString(row, 1)))
-                .stream()
-                .findFirst());
+            runner.list(
+                sql,
+                List.of(syntax.toParameter(from)),
+                (row, context) -> Objects.requireNonNull(syntax.readString(row, 1))));
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.contract.support.TestMaintenance;
@@ -33,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -153,5 +155,38 @@ class PacketSizeTest {
     } finally {
       setPacket(database, before);
     }
+  }
+
+  @OnEachDatabase({DatabaseKind.MARIADB, DatabaseKind.MYSQL})
+  void oversizedBatchShrinksAndOversizedItemIsRejected(DatabaseKind kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    TestDatabase.createTables(database);
+    long before = setPacket(database, SMALL_PACKET);
+    List<Outcome<Product>> outcomes = new ArrayList<>();
+    try (HikariDataSource pool = TestDatabase.pool(database);
+        OrderingEngine engine =
+            OrderingEngine.builder()
+                .manualMaintenance()
+                .store(JdbiStore.of(pool).build())
+                .build()) {
+      engine.inBulk(
+          IntStream.range(0, 300).boxed().toList(),
+          (bulk, i) -> bulk.addProduct(withOptions(i == 150 ? 100 : 1), "product-" + i),
+          (i, outcome) -> outcomes.add(outcome));
+    } finally {
+      setPacket(database, before);
+    }
+
+    assertThat(outcomes.remove(150).rejection().orElseThrow().message())
+        .contains("max_allowed_packet");
+    assertThat(outcomes).hasSize(299).allMatch(Outcome::isAccepted);
+  }
+
+  private static NewProduct withOptions(int count) {
+    NewProduct product = NewProduct.of("Acme", "Mug");
+    for (int i = 0; i < count; i++) {
+      product = product.option(i + "😀".repeat(100), Money.of(1), 1);
+    }
+    return product;
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.engine.execution;
 
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.internal.engine.command.Command;
 import io.orderingengine.internal.engine.command.CommandLookup;
 import io.orderingengine.internal.engine.command.Decision;
@@ -9,6 +10,7 @@ import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * starts again. Used by one thread at a time.
  */
 public final class CommandCall<T> {
+  /** Enough for a conflict with a concurrent command to end in most cases. */
+  private static final int ATTEMPTS_DESPITE_LASTING_CONFLICT = 4;
+
   private final CommandLookup<T> lookup;
+  private Set<String> lastingConflicts = Set.of();
   private Command<T> command;
   private LaterReads later = new LaterReads();
   private boolean needsRows;
@@ -42,6 +48,17 @@ public final class CommandCall<T> {
 
   public Command<T> command() {
     return command;
+  }
+
+  /** Names the messages of conflicts that have outlasted all the retries of earlier calls. */
+  public void giveUpEarlyOn(Set<String> conflicts) {
+    lastingConflicts = conflicts;
+  }
+
+  /** Returns whether further attempts would most likely end with this failure again. */
+  public boolean isHopeless(StoreException failure) {
+    return attempts >= ATTEMPTS_DESPITE_LASTING_CONFLICT
+        && lastingConflicts.contains(String.valueOf(failure.getMessage()));
   }
 
   public LaterReads later() {

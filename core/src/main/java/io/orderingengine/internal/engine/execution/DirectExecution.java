@@ -49,7 +49,8 @@ public sealed class DirectExecution implements ExecutionStrategy permits JoinedE
 
   private <T> Decision<T> decide(CommandCall<T> call, Deadline deadline) {
     RowKeys keys = call.keys();
-    return retry.runCommand(deadline, () -> context.asCommand(deadline, () -> attempt(call, keys)));
+    return retry.runCommand(
+        deadline, call::isHopeless, () -> context.asCommand(deadline, () -> attempt(call, keys)));
   }
 
   /**

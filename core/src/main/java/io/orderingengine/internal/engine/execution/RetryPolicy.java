@@ -74,10 +74,15 @@ public final class RetryPolicy {
    * in the application's transaction.
    */
   public <R> R runCommand(Deadline deadline, Supplier<R> command) {
+    return runCommand(deadline, failure -> false, command);
+  }
+
+  /** Like {@link #runCommand(Deadline, Supplier)}, but does not retry a hopeless failure. */
+  <R> R runCommand(Deadline deadline, Predicate<StoreException> isHopeless, Supplier<R> command) {
     return run(
         deadline,
         failure ->
-            isTransient(failure)
+            (isTransient(failure) && !isHopeless.test(failure))
                 || (!forJoinedTransaction && failure instanceof StoreTimeoutException),
         !forJoinedTransaction,
         command);

@@ -1,5 +1,6 @@
 package io.orderingengine.internal.engine.execution;
 
+import io.orderingengine.exception.StoreException;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RowKeys;
@@ -12,9 +13,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -38,8 +38,8 @@ public final class ShopSwitches {
   private final InstantSource clock;
   private volatile SwitchState state = SwitchState.INITIAL;
 
-  /** The switches that this process must still store. */
-  private final Map<ShopFeature, Boolean> requested = new ConcurrentSkipListMap<>();
+  /** The features that this process must still switch on. */
+  private final Set<ShopFeature> requested = new ConcurrentSkipListSet<>();
 
   private final AtomicLong guardFailures = new AtomicLong();
   private final AtomicLong checkedFailures = new AtomicLong();
@@ -50,27 +50,28 @@ public final class ShopSwitches {
   }
 
   /**
-   * Reads the shop's switches, and stores those of {@code wanted} that differ. If the store cannot
-   * write now, the next command or expiry run stores them.
+   * Reads the shop's switches, and switches on those features that are off. If the store cannot
+   * write now, the next command or expiry run does so.
    */
-  public void request(Map<ShopFeature, Boolean> wanted) {
-    requested.putAll(wanted);
+  public void switchOn(Set<ShopFeature> wanted) {
+    requested.addAll(wanted);
     try {
       refresh(store.queries());
       storeEach();
     } catch (RuntimeException failure) {
       if (!requested.isEmpty()) {
-        LOGGER.log(Level.WARNING, "cannot store " + requested + " yet, and will retry", failure);
+        LOGGER.log(
+            Level.WARNING, "cannot switch " + requested + " on yet, and will retry", failure);
       }
     }
   }
 
   /** Reads the switches of other processes, and keeps the known state if the store fails. */
   public void tryRefresh() {
-    request(Map.of());
+    switchOn(Set.of());
   }
 
-  /** Stores the switches that {@link #request} could not. Usually does nothing. */
+  /** Stores the switches that {@link #switchOn} could not. Usually does nothing. */
   public void storeRequested() {
     if (!requested.isEmpty()) {
       refresh(store.queries());
@@ -78,12 +79,17 @@ public final class ShopSwitches {
     }
   }
 
-  private void storeEach() {
-    for (Map.Entry<ShopFeature, Boolean> wanted : new TreeMap<>(requested).entrySet()) {
-      if (store(wanted.getKey(), wanted.getValue())) {
-        requested.remove(wanted.getKey(), wanted.getValue());
-      }
+  /** Stores that a feature is off, or throws. */
+  public void switchOff(ShopFeature feature) {
+    requested.remove(feature);
+    refresh(store.queries());
+    if (!store(feature, false)) {
+      throw new StoreException("the store is read-only, so " + feature + " stays on");
     }
+  }
+
+  private void storeEach() {
+    requested.removeIf(feature -> store(feature, true));
   }
 
   /** Returns false if the store is read-only. */
@@ -122,7 +128,7 @@ public final class ShopSwitches {
 
   /** Returns whether the feature is on as far as is known, or this process will switch it on. */
   public boolean isOn(ShopFeature feature) {
-    return requested.getOrDefault(feature, state.isOn(feature));
+    return requested.contains(feature) || state.isOn(feature);
   }
 
   /** Like {@link #isOn(ShopFeature)}, after reading the switches of other processes. */

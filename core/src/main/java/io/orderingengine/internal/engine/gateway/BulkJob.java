@@ -8,7 +8,9 @@ import io.orderingengine.internal.engine.command.LimitReachedException;
 import io.orderingengine.internal.engine.execution.CommandBatch;
 import io.orderingengine.internal.engine.execution.CommandCall;
 import io.orderingengine.internal.engine.execution.Deadline;
+import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.support.RefusedRows;
 import io.orderingengine.value.InvalidItem;
 import io.orderingengine.value.Outcome;
 import java.lang.System.Logger;
@@ -16,10 +18,13 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +50,12 @@ public final class BulkJob<I, T> {
 
   /** The items that were taken from the input, and are not reported yet. */
   private final Deque<Entry<I, T>> window = new ArrayDeque<>();
+
+  /**
+   * The messages of the failed guards that no retry has ended, as of the application's unique
+   * index.
+   */
+  private final Set<String> lastingConflicts = new HashSet<>();
 
   private int batchSize = MAX_ITEMS;
   private long reported;
@@ -100,6 +111,12 @@ public final class BulkJob<I, T> {
   /** Runs all items, and returns their number. */
   private long run(Iterator<? extends I> items) {
     while (items.hasNext() || !window.isEmpty()) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new CancellationException(
+            "the job was interrupted after "
+                + reported
+                + " items: run the same input again to finish it");
+      }
       while (window.size() < MAX_ITEMS && items.hasNext()) {
         window.add(entryOf(items.next()));
       }
@@ -144,12 +161,21 @@ public final class BulkJob<I, T> {
         entries.get(i).outcome = unlessPreparation(found.get(i), outcomes.get(i).orElse(null));
       }
       return (int) outcomes.stream().filter(Optional::isPresent).count();
-    } catch (IllegalArgumentException
-        | DamagedRowException
-        | LimitReachedException
-        | StoreConflictException ofSomeItem) {
-      return 0;
+    } catch (RuntimeException failure) {
+      if (failure instanceof StoreConflictException || isOfItem(failure)) {
+        return 0;
+      }
+      throw failure;
     }
+  }
+
+  /** Returns whether an item, and not the store, is the cause of a failure. */
+  private static boolean isOfItem(RuntimeException failure) {
+    return failure instanceof IllegalArgumentException
+        || failure instanceof DamagedRowException
+        || failure instanceof LimitReachedException
+        || failure instanceof StoreGuardException
+        || RefusedRows.isMarked(failure);
   }
 
   private @Nullable Outcome<T> runAlone(BulkItem<?, T> item) {
@@ -157,10 +183,17 @@ public final class BulkJob<I, T> {
     Deadline deadline = reader.deadline();
     try {
       var command = new CommandCall<>(lookUp(item, lookup::command, deadline), lookup);
+      command.giveUpEarlyOn(Set.copyOf(lastingConflicts));
       Outcome<T> outcome = call.run(command, deadline);
       return unlessPreparation(command.command(), outcome);
-    } catch (IllegalArgumentException | DamagedRowException | LimitReachedException problem) {
-      return invalid(problem);
+    } catch (RuntimeException failure) {
+      if (!isOfItem(failure)) {
+        throw failure;
+      }
+      if (failure instanceof StoreGuardException) {
+        lastingConflicts.add(String.valueOf(failure.getMessage()));
+      }
+      return invalid(failure);
     }
   }
 

@@ -15,6 +15,7 @@ public final class RefundRetryState {
   public static final int MAX_ATTEMPTS = 10;
   private static final int MAX_ERROR = 255;
   private static final String SECOND_ID = "also reported as ";
+  private static final String CHECKED = "an operator has checked whether this refund is new";
   private static final ExponentialBackoff BACKOFF =
       new ExponentialBackoff(Duration.ofMinutes(1), Duration.ofMinutes(512));
 
@@ -171,6 +172,15 @@ public final class RefundRetryState {
 
   boolean isSecondId(String providerId) {
     return lastError != null && lastError.equals(storable(SECOND_ID + providerId));
+  }
+
+  /** Notes on a reported refund that an operator has checked it; see {@link DoubtfulReports}. */
+  void noteChecked() {
+    setError(CHECKED);
+  }
+
+  boolean wasChecked() {
+    return CHECKED.equals(lastError);
   }
 
   private void setError(String error) {

@@ -107,6 +107,20 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
         .filter(refund -> refund.attempts().origin() == RefundRetryState.Origin.UNCONFIRMED);
   }
 
+  /**
+   * Returns the reports that could be counted the other way: as new although they have consumed
+   * unidentified refunds, or as a part of those although they count as new.
+   */
+  Stream<ProviderRefund> doubtful() {
+    long unidentified = ProviderPayment.sum(unidentified());
+    return possibleParts()
+        .filter(
+            report ->
+                report.match().amount() > 0
+                    ? report.match().amount() <= unrefunded()
+                    : report.amount() <= unidentified);
+  }
+
   /** Returns the unrequested refunds that were reported after the first unidentified one. */
   private Stream<ProviderRefund> possibleParts() {
     return payment

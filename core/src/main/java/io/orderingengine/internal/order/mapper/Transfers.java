@@ -7,10 +7,13 @@ import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.SearchText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Reads transfers. A payment id stays with its order forever, so that a repeated import cannot pay
@@ -18,8 +21,42 @@ import java.util.Optional;
  */
 public final class Transfers {
   public static final OrderSelection SELECTION = OrderSelection.of(OrderParts.LEDGER);
+  private static final String PREFIX = Transfer.paymentIdOf("");
+
+  /** The stored payment ids of some references, by their {@linkplain #fold folded} form. */
+  public record Spellings(Map<String, List<String>> ids) {
+    public static Spellings read(List<String> references, StoreQueries queries) {
+      List<String> stored =
+          references.isEmpty()
+              ? List.of()
+              : queries.searchPaymentIds(PREFIX, references.stream().map(Transfers::fold).toList());
+      return new Spellings(
+          stored.stream().sorted().collect(Collectors.groupingBy(Transfers::fold)));
+    }
+
+    /**
+     * Returns the reference as it is stored, or as it is given if it is new. Stored data can have
+     * several spellings, each of which names its own transfer.
+     */
+    public String of(String reference) {
+      List<String> stored = ids.getOrDefault(fold(reference), List.of());
+      return stored.isEmpty() || stored.contains(Transfer.paymentIdOf(reference))
+          ? reference
+          : stored.get(0);
+    }
+  }
 
   private Transfers() {}
+
+  /** Returns the form in which references and the payment ids of transfers are compared. */
+  public static String fold(String reference) {
+    return SearchText.foldId(Transfer.paymentIdOf(reference).substring(PREFIX.length()));
+  }
+
+  /** Returns a reference as it is stored, or as it is given if it is new. */
+  public static String spelling(String reference, StoreQueries queries) {
+    return Spellings.read(List.of(reference), queries).of(reference);
+  }
 
   /** Returns the payment id of a reference that has had this many earlier uses. */
   public static String paymentId(String reference, int earlierUses) {

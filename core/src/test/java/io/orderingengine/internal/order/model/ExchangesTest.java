@@ -30,14 +30,17 @@ import io.orderingengine.internal.order.model.TestOrder.Verb;
 import io.orderingengine.order.AmbiguousReturn;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Exchange;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotExchangeable;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.ShipmentNeedsKey;
 import io.orderingengine.order.TooManyReturned;
 import io.orderingengine.value.Money;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -75,7 +78,9 @@ class ExchangesTest {
   void exchangedOrderAwaitsShipmentAgain() {
     TestOrder order = placed().paidByCard().shipped().accepts(exchange(toStock(MUG, 3), CUP));
     assertThat(order.state()).isEqualTo(AWAITING_SHIPMENT);
-    assertThat(order.shipped().state()).isEqualTo(SHIPPED);
+    order.rejects(SalesOrder::ship, new ShipmentNeedsKey(order.facts().id()));
+    assertThat(order.accepts(it -> it.ship(NewShipment.ofRest(), Map.of())).state())
+        .isEqualTo(SHIPPED);
     assertThat(order.shipments())
         .endsWith(new ShipmentLine(2, NEW_LINE, CUP.value(), 3, null, NOW, null));
   }

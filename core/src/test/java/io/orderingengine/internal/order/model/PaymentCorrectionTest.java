@@ -15,6 +15,8 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.NotCorrectable;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +56,8 @@ class PaymentCorrectionTest {
 
   @Test
   void paymentTermStartsAgainButNeverEndsEarlier() {
-    TestOrder order = paid().at(NOW.plusSeconds(90)).accepts(correctTo(2_999));
+    Instant late = NOW.plus(Duration.ofDays(14));
+    TestOrder order = paid(late).at(NOW.plusSeconds(90)).accepts(correctTo(2_999));
 
     assertOwes(order, OrderState.AWAITING_PAYMENT, 1);
     assertThat(order.facts().lifecycle())
@@ -62,14 +65,25 @@ class PaymentCorrectionTest {
             new Lifecycle(
                 OrderStatus.PLACED,
                 false,
-                DEADLINE.plusSeconds(90),
+                late.plusSeconds(90),
                 null,
                 null,
                 null,
                 Holds.NONE,
                 null));
-    assertThat(paid().at(NOW.minusSeconds(9)).accepts(correctTo(0)).facts().lifecycle().deadline())
-        .isEqualTo(DEADLINE);
+    assertThat(
+            paid(late).at(NOW.minusSeconds(9)).accepts(correctTo(0)).facts().lifecycle().deadline())
+        .isEqualTo(late);
+  }
+
+  private static TestOrder paid(Instant deadline) {
+    return placed().accepts(order -> order.changeDeadline(deadline)).receives(TRANSFER, 3_000);
+  }
+
+  @Test
+  void shortPaymentTermBecomesAWeek() {
+    assertThat(paid().accepts(correctTo(0)).facts().lifecycle().deadline())
+        .isEqualTo(NOW.plus(Duration.ofDays(7)));
   }
 
   @Test

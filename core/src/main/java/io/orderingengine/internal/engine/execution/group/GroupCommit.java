@@ -153,7 +153,8 @@ final class GroupCommit {
         guardFailures++;
         rowCache.remove(keys());
       }
-      return RetryPolicy.isTransient(failure) && (members.size() == 1 || guardFailures < 2);
+      return RetryPolicy.isTransient(failure)
+          && (members.size() == 1 ? !members.get(0).isHopeless(failure) : guardFailures < 2);
     }
 
     /**

@@ -77,6 +77,10 @@ final class QueuedCommand<T> {
     isFirstTurn = call.attempts() == 0;
   }
 
+  boolean isHopeless(StoreException failure) {
+    return call.isHopeless(failure);
+  }
+
   long queuedAt() {
     return queuedAt;
   }
