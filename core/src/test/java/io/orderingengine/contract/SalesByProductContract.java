@@ -183,6 +183,17 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
   }
 
   @Test
+  void returnedReplacementHasTheRateOfTheOrderedUnitsAlsoAfterGoodwill() {
+    payByCard(
+        cart(ada, plate, 2).item(mug, 10).tax(TaxRates.percentIncluded(25).percentFor(plate, 0)));
+    refund(1_400);
+    engine.orders().exchange(order, ReturnedItem.toStock(plate, 2), mug, "x").orElseThrow();
+    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+
+    assertThat(day(0).options()).isEqualTo(Map.of(mug, row(12, 2, 7_140, 2_140, 1_000)));
+  }
+
+  @Test
   void invoiceThatIsPaidAfterAnExchangeSellsTheReplacement() {
     accept(cart(ada, mug, 2));
     engine.orders().exchange(order, ReturnedItem.toStock(mug, 2), plate, "x").orElseThrow();

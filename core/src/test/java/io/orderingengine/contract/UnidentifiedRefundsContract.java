@@ -134,10 +134,8 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
   }
 
   private void retryAndSend() {
-    for (int round = 0; round < 2 && !pending().isEmpty(); round++) {
-      engine.payments().retryRefund(pending().get(0).id()).orElseThrow();
-      sendRefundsFor(HOUR);
-    }
+    engine.payments().retryRefund(pending().get(pending().size() - 1).id()).orElseThrow();
+    sendRefundsFor(HOUR);
   }
 
   @Test
@@ -366,10 +364,31 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     sendRefunds();
     report(200);
     record(provider.events().get(0));
+    sendRefundsFor(HOUR);
     retryAndSend();
 
     assertThat(provider.refunds()).containsExactly("c 200", "c 200", "c 100");
     assertThat(pendingRefunds()).isEmpty();
+  }
+
+  @Test
+  void oldRefundIsNotTakenForAPendingOneWhileAReportIsAmbiguous() {
+    provider.supportsListing = false;
+    received("c", 1_000);
+    refundWithoutAnId(200);
+    refund(200);
+    refund(200);
+    String key = keyOf(pending().get(0));
+    provider.responsesToLose = 1;
+    provider.beforeResponse = this::record;
+    sendRefunds();
+    provider.response = FakeProvider.Response.FAILS;
+    sendRefundsFor(Duration.ofDays(1));
+
+    record(PaymentEvent.refunded("c", "old", Money.of(200)));
+    record(provider.events().get(0).withRefundKey(key));
+
+    assertThat(pendingRefunds()).containsExactly("c 200");
   }
 
   @Test
@@ -378,6 +397,8 @@ abstract class UnidentifiedRefundsContract extends AbstractLedgerContract {
     timeOutAndReport(500, 300, 200);
     sendRefundsFor(HOUR);
     assertNeedsOperator("d300");
+    retryAndSend();
+    assertThat(pending().get(0).lastError()).contains("may be new", "d200");
     retryAndSend();
 
     assertThat(provider.refunds()).containsExactly("c 300");

@@ -9,7 +9,6 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.imports.ShopImport;
-import io.orderingengine.jdbi.imports.StockTaken;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -18,7 +17,6 @@ import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
@@ -55,7 +53,12 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
 
   @Override
   public void importFrom(DataSource oldShop) {
-    ShopImport.from(oldShop).zone(ZoneOffset.UTC).stockTaken(StockTaken.AT_ORDER).copyTo(store);
+    configured(ShopImport.from(oldShop)).copyTo(store);
+  }
+
+  /** Gives an import the answers that this release asks for. */
+  ShopImport configured(ShopImport shopImport) {
+    return shopImport;
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.orderingengine.upgrade;
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.jdbi.imports.ShopImport;
+import io.orderingengine.jdbi.imports.StockTaken;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -13,6 +15,7 @@ import io.orderingengine.payment.RefundHandler;
 import io.orderingengine.payment.RefundRequest;
 import io.orderingengine.value.Money;
 import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -26,6 +29,11 @@ public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
   /** Starts a shop on an earlier release; see {@link Release#start}. */
   public PaymentsApiShopDriver(DataSource database, Clock clock, boolean repayments) {
     super(database, clock, repayments);
+  }
+
+  @Override
+  ShopImport configured(ShopImport shopImport) {
+    return shopImport.zone(ZoneOffset.UTC).stockTaken(StockTaken.AT_ORDER);
   }
 
   private static PaymentEvent event(FakeCardProvider.Webhook webhook) {

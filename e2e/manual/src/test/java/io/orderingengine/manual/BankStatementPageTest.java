@@ -139,7 +139,8 @@ final class BankStatementPageTest {
         orders
             .findByPaymentReference(id)
             .orElseThrow(() -> new IllegalArgumentException("The line reverses no payment."));
-    if (payments.history(paid.id()).stream().anyMatch(old -> old.event().id().equals(line.id()))) {
+    if (payments.history(paid.id()).stream()
+        .anyMatch(old -> old.event().id().equalsIgnoreCase(line.id()))) {
       return; // imported before
     }
     Money amount = Money.ZERO.minus(line.amount());
@@ -319,6 +320,13 @@ final class BankStatementPageTest {
   void linesThatShareAnIdReachStaff(String first, String second) {
     importStatement(List.of(line(first, 1_000, order), line(second, 1_000, other)));
     assertThat(forStaff).containsExactly(first, second);
+  }
+
+  @Test
+  void returnCountsOnceInAnyCase() {
+    importStatement(List.of(line("1", 1_000, order), reversal("ret-1", 400, "1")));
+    importStatement(List.of(reversal("RET-1", 400, "1")));
+    assertThat(find(order).toPay()).isEqualTo(Money.of(400));
   }
 
   @Test

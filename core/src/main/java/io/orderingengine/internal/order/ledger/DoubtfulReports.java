@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.ledger;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,11 +24,18 @@ record DoubtfulReports(PaymentLedger ledger) {
     return doubt.isPresent();
   }
 
-  /** Ends the doubt, if the operator who retries a refund was asked to check. */
-  void confirmFor(ProviderRefund retried) {
-    String error = retried.attempts().lastError();
-    if (error != null && error.startsWith(ERROR)) {
+  /** Ends the doubt at an operator's retry, if a refund's error has asked for the check. */
+  void confirm() {
+    List<RefundRetryState> asking =
+        ledger
+            .refunds()
+            .map(ProviderRefund::attempts)
+            .filter(
+                attempts -> attempts.lastError() != null && attempts.lastError().startsWith(ERROR))
+            .toList();
+    if (!asking.isEmpty()) {
       all().toList().forEach(report -> report.attempts().noteChecked());
+      asking.forEach(RefundRetryState::clearError);
     }
   }
 

@@ -183,6 +183,10 @@ public final class RefundRetryState {
     return CHECKED.equals(lastError);
   }
 
+  void clearError() {
+    lastError = null;
+  }
+
   private void setError(String error) {
     lastError = storable(error);
   }

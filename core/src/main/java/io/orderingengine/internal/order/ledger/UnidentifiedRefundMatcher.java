@@ -40,7 +40,7 @@ public record UnidentifiedRefundMatcher(PaymentLedger ledger, ProviderPayment pa
     Instant requestedAt = requestWithoutCandidate(amount);
     Optional<ProviderRefund> reused = Optional.empty();
     long matched = 0;
-    if (unidentified().findAny().isEmpty()) {
+    if (unidentified().findAny().isEmpty() && ambiguous().findAny().isEmpty()) {
       reused =
           withAmount(amount)
               .filter(refund -> refund.isPending() && !refund.hasUnknownOutcome())

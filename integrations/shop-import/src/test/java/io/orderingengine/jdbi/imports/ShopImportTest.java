@@ -25,7 +25,7 @@ import java.nio.file.Path;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -62,7 +62,7 @@ class ShopImportTest {
             .map(ImportProblem::name)
             .toArray(String[]::new);
     return ShopImport.from(old)
-        .zone(ZoneOffset.UTC)
+        .zone(ZoneId.systemDefault())
         .decimals(2)
         .stockTaken(StockTaken.AT_ORDER)
         .means("COMPLETED", OrderStatus.PAID)
