@@ -226,7 +226,9 @@ enum ShopAction {
       case ACCEPT_ON_TERMS -> attempt(orders.acceptOnTerms(shop.id, 30));
       case HOLD -> shop.isHeld |= orders.hold(shop.id, "review").isAccepted();
       case RELEASE_HOLD -> {
-        shop.mustAccept(orders.releaseHold(shop.id, "review"), "a hold can be released");
+        shop.require(
+            orders.releaseHold(shop.id, "review").isAccepted() == (shop.successor == null),
+            "a hold can be released, unless it has passed to a successor");
         shop.isHeld = shop.bill.isCancelled || shop.order().status() == OrderStatus.CANCELLED;
       }
       case VOID_LAST_SHIPMENT -> voidLastShipment(shop);
