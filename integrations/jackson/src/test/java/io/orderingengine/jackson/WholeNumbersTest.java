@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.value.Money;
@@ -22,9 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests that neither Jackson version cuts the fraction off a number in the engine's types. */
+/** Tests that neither Jackson version turns another value into a number of the engine's types. */
 final class WholeNumbersTest {
   private static final Pattern INTEGER = Pattern.compile("(?<=\":|[\\[,])\\d+(?=[,\\]}])");
+
+  private static final List<String> WITHOUT_DIGITS =
+      List.of("\"\"", "\" \"", "\"\\t\\n\"", "\"null\"");
 
   private static final ObjectMapper TWO =
       new ObjectMapper()
@@ -38,6 +42,14 @@ final class WholeNumbersTest {
         .isInstanceOf(com.fasterxml.jackson.databind.exc.MismatchedInputException.class);
     assertThatThrownBy(() -> THREE.readValue(json, type), "%s", json)
         .isInstanceOf(tools.jackson.databind.exc.MismatchedInputException.class);
+  }
+
+  /** Also accepts the failure of a type's own factory method, which parses text. */
+  private static void assertNotRead(String json, Class<?> type) {
+    assertThatThrownBy(() -> TWO.readValue(json, type), "%s", json)
+        .isInstanceOf(com.fasterxml.jackson.databind.DatabindException.class);
+    assertThatThrownBy(() -> THREE.readValue(json, type), "%s", json)
+        .isInstanceOf(tools.jackson.databind.DatabindException.class);
   }
 
   private static void assertRead(String json, Object expected) throws Exception {
@@ -69,6 +81,38 @@ final class WholeNumbersTest {
         assertRefused(before + number.group() + ".5" + after, type);
       }
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("types")
+  void noIntegerOfAnyTypeTakesTextWithoutDigits(Class<?> type) throws Exception {
+    String json = THREE.writeValueAsString(JsonSamples.of(type));
+    for (MatchResult number : INTEGER.matcher(json).results().toList()) {
+      String before = json.substring(0, number.start());
+      String after = json.substring(number.end());
+      if (!isDerived(before + "false" + after, type)) {
+        WITHOUT_DIGITS.forEach(text -> assertNotRead(before + text + after, type));
+      }
+    }
+  }
+
+  @Test
+  void propertyOfMoneyOrAnIdTakesNoTextWithoutDigits() {
+    for (String text : WITHOUT_DIGITS) {
+      assertRefused("{\"amount\":" + text + "}", Money.class);
+      assertRefused("{\"value\":" + text + "}", OrderId.class);
+      assertRefused(item(text), CheckoutItem.class);
+      assertNotRead(text, Money.class);
+      assertNotRead(text, OrderId.class);
+    }
+  }
+
+  @Test
+  void nullIsNotZero() {
+    String page = "{\"matches\":[],\"number\":1,\"size\":20,\"total\":null}";
+    assertRefused(page, ProductPage.class);
+    assertRefused(item("null"), CheckoutItem.class);
+    assertRefused("{\"value\":null}", OrderId.class);
   }
 
   @ParameterizedTest
@@ -138,6 +182,8 @@ final class WholeNumbersTest {
       assertThat(own.page().items()).containsExactly(new Weight(2));
     }
     assertRead("2.9", 2L);
+    assertThat(TWO.readValue("{\"grams\":\"\"}", Weight.class)).isEqualTo(new Weight(0));
+    assertThat(TWO.readValue("{\"grams\":null}", Weight.class)).isEqualTo(new Weight(0));
     assertRefused(json.formatted(item("1.5")), Own.class);
   }
 }

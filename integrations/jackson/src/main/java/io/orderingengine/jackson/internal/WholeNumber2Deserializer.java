@@ -53,12 +53,32 @@ final class WholeNumber2Deserializer extends DelegatingDeserializer {
 
   @Override
   public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+    Optional<String> problem = problem(parser);
+    return problem.isPresent()
+        ? context.reportInputMismatch(this, "%s", problem.get())
+        : super.deserialize(parser, context);
+  }
+
+  private Optional<String> problem(JsonParser parser) throws IOException {
     if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
-      Optional<String> problem = WholeNumbers.problem(owner, name, parser.getDecimalValue());
-      if (problem.isPresent()) {
-        return context.reportInputMismatch(this, "%s", problem.get());
-      }
+      return WholeNumbers.problem(owner, name, parser.getDecimalValue());
     }
-    return super.deserialize(parser, context);
+    return parser.hasToken(JsonToken.VALUE_STRING)
+        ? WholeNumbers.problem(name, parser.getText())
+        : Optional.empty();
+  }
+
+  @Override
+  public @Nullable Object getNullValue(DeserializationContext context) throws JsonMappingException {
+    return handledType().isPrimitive()
+        ? context.reportInputMismatch(this, "%s must be a whole number, but was null", name)
+        : super.getNullValue(context);
+  }
+
+  /** Leaves a missing property to Jackson, because stored JSON lacks the newer properties. */
+  @Override
+  public @Nullable Object getAbsentValue(DeserializationContext context)
+      throws JsonMappingException {
+    return _delegatee.getAbsentValue(context);
   }
 }

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * The rule that the integer properties of the engine's types accept only whole numbers. Jackson
- * would read 2.9 as 2, and its own setting for that also applies to the application's types.
+ * would read 2.9 as 2 and an empty string as 0, and its own settings for that also apply to the
+ * application's types.
  */
 final class WholeNumbers {
   private static final Set<Class<?>> INTEGERS =
@@ -18,6 +19,8 @@ final class WholeNumbers {
       Pattern.compile(
           "io\\.orderingengine(\\.(audit|balance|catalog|coupon|event|monitoring|order|payment"
               + "|report|spi|user|value))?");
+
+  private static final Pattern DIGITS = Pattern.compile("\\s*[+-]?\\d+\\s*");
 
   private WholeNumbers() {}
 
@@ -40,5 +43,12 @@ final class WholeNumbers {
     }
     String unit = isMoney ? " of minor units, without a decimal point" : "";
     return Optional.of(property + " must be a whole number" + unit + ", but was " + number);
+  }
+
+  /** Checks a number that was written as a string. */
+  static Optional<String> problem(String property, String text) {
+    return DIGITS.matcher(text).matches()
+        ? Optional.empty()
+        : Optional.of(property + " must be a whole number, but was an empty or other string");
   }
 }
