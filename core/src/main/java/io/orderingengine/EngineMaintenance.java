@@ -96,6 +96,11 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
     return settings.get(type);
   }
 
+  @Override
+  public void fallBackTo(RefundHandler handler) {
+    settings.fallbackRefundHandler = handler;
+  }
+
   /** Starts a thread that starts each task once it is enabled and {@link AutomaticStart} agrees. */
   void startAutomatically() {
     if (!settings.hasHandler() && store.queries() instanceof HeapData data) {
@@ -337,7 +342,7 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
     Map<MaintenanceTask, TaskRun.Batch> tasks = new EnumMap<>(MaintenanceTask.class);
     boolean hasCloser = settings.paymentCloser != null;
     tasks.put(EXPIRY, run -> work.expireOrders(hasCloser, run));
-    RefundHandler handler = settings.refundHandler;
+    RefundHandler handler = settings.effectiveRefundHandler();
     if (handler != null) {
       tasks.put(REFUNDS, run -> work.sendRefunds(handler, run));
     }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MaintenanceSettings {
   volatile @Nullable RefundHandler refundHandler;
+  volatile @Nullable RefundHandler fallbackRefundHandler;
   volatile @Nullable PaymentCloser paymentCloser;
   volatile @Nullable Delivery delivery;
   volatile @Nullable Duration keyAge;
@@ -82,8 +83,18 @@ public final class MaintenanceSettings {
     return type.cast(type == RefundHandler.class ? refundHandler : paymentCloser);
   }
 
+  /** Returns the handler that maintenance calls, or null if nothing sends refunds. */
+  @Nullable RefundHandler effectiveRefundHandler() {
+    RefundHandler own = refundHandler;
+    RefundHandler fallback = fallbackRefundHandler;
+    if (own == null || own.equals(fallback)) {
+      return fallback;
+    }
+    return fallback == null ? own : new ChainedRefundHandler(own, fallback);
+  }
+
   boolean hasHandler() {
-    return refundHandler != null || paymentCloser != null || delivery != null;
+    return effectiveRefundHandler() != null || paymentCloser != null || delivery != null;
   }
 
   /** Returns a copy, because one builder can build several engines. */

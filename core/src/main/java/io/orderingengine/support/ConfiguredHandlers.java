@@ -1,5 +1,6 @@
 package io.orderingengine.support;
 
+import io.orderingengine.payment.RefundHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,12 @@ public interface ConfiguredHandlers {
 
   /** Returns the value that is set now, or null. */
   <T> @Nullable T current(Class<T> type);
+
+  /**
+   * Sets the handler of a provider's integration. It sends the refunds for which the application
+   * has no handler, or whose payment the application's handler does not know.
+   */
+  void fallBackTo(RefundHandler handler);
 
   /** Keeps the engine from starting further tasks by itself, because the caller will start them. */
   void cancelAutomaticStart();

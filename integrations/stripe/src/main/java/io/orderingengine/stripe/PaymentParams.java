@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,11 +46,18 @@ record PaymentParams(
           "return_url",
           "use_stripe_sdk");
 
-  /** The parameters with which an application chooses payment methods. */
-  private static final Pattern METHOD_CHOICE =
-      Pattern.compile(
-          "((allowed_|excluded_)?payment_method_types|payment_method_configuration"
-              + "|automatic_payment_methods)(\\[.*)?");
+  private static final String ALLOWED_METHODS = "allowed_payment_method_types";
+
+  /** Throws unless the SDK's API version takes the list of methods that limits a top-up. */
+  static void requireSupportedSdk() {
+    try {
+      SessionCreateParams.class.getMethod("getAllowedPaymentMethodTypes");
+    } catch (NoSuchMethodException outdated) {
+      throw new IllegalStateException(
+          "the Stripe module needs stripe-java 34.1.0 or newer, but found %s: update the version in your build, or remove it"
+              .formatted(SessionCreateParams.class.getPackage().getImplementationVersion()));
+    }
+  }
 
   static PaymentParams of(PaymentIntentCreateParams params, Order order) {
     Map<String, Object> create = withDefaultMethods(params.toMap(), order);
@@ -92,16 +98,21 @@ record PaymentParams(
   }
 
   /**
-   * Limits a top-up to cards, unless the application has chosen its methods. A customer can reclaim
+   * Limits a top-up to cards, unless the application has listed its methods. A customer can reclaim
    * a bank debit without a reason, even after the shop has paid the money out to her.
    */
   private static Map<String, Object> withDefaultMethods(Map<String, Object> given, Order order) {
     Map<String, Object> params = new HashMap<>(given);
-    if (order.topsUpBalance()
-        && given.keySet().stream().noneMatch(METHOD_CHOICE.asMatchPredicate())) {
-      params.put("payment_method_types", List.of("card"));
+    if (order.topsUpBalance() && !listsMethods(given)) {
+      params.put(ALLOWED_METHODS, List.of("card"));
     }
     return params;
+  }
+
+  /** An empty list is no list: Stripe then offers all methods of the account. */
+  private static boolean listsMethods(Map<String, Object> params) {
+    return (params.get(ALLOWED_METHODS) instanceof List<?> methods && !methods.isEmpty())
+        || params.keySet().stream().anyMatch(name -> name.startsWith(ALLOWED_METHODS + "["));
   }
 
   private static void addMetadata(Map<String, Object> params, Map<String, String> more) {

@@ -92,7 +92,8 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
    * Returns a URL like {@link #checkoutUrl(OrderId, String)}, with additional parameters.
    *
    * @param options sets additional parameters, such as the cancel URL. The mode and the line items
-   *     cannot be overridden. A top-up takes only cards, unless the options choose payment methods
+   *     cannot be overridden. A top-up takes only cards, unless the options call {@code
+   *     addAllowedPaymentMethodType}
    * @throws IllegalArgumentException if the options would change the total, as automatic tax, a
    *     paid shipping rate and promotion codes do
    */
@@ -143,7 +144,7 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
    * @param options sets additional parameters, such as the email address for the receipt. The
    *     amount and the currency cannot be overridden. With {@code setConfirm(true)}, each call is
    *     an attempt to pay the same PaymentIntent. A top-up takes only cards, unless the options
-   *     choose payment methods
+   *     call {@code addAllowedPaymentMethodType}
    */
   public Optional<PaymentIntent> createPaymentIntent(
       OrderId orderId, Consumer<PaymentIntentCreateParams.Builder> options) throws StripeException {
@@ -350,14 +351,19 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
     }
 
     /**
-     * Creates the Stripe integration for the given engine, and sets it as the engine's {@link
-     * PaymentCloser}. A closer on the engine's builder keeps the other providers' payments. Call
-     * this method before you start maintenance. Makes no request to Stripe.
+     * Creates the Stripe integration for the given engine, which then closes Stripe's payments and
+     * sends their refunds. Call this method before you start maintenance. Makes no request to
+     * Stripe.
      *
-     * @throws IllegalStateException if a setting is missing or malformed, or if the key is a live
-     *     key and the engine keeps its data in memory
+     * <p>A {@link PaymentCloser} on the engine's builder keeps the other providers' payments. Your
+     * own {@link RefundHandler} is called first, whenever you set it. Stripe gets the refunds for
+     * which that handler throws an {@link UnknownPaymentException}.
+     *
+     * @throws IllegalStateException if a setting is missing or malformed, if stripe-java is older
+     *     than 34.1.0, or if the key is a live key and the engine keeps its data in memory
      */
     public StripePayments build(OrderingEngine engine) {
+      PaymentParams.requireSupportedSdk();
       require(
           apiKey.matches("([sr]k_(live|test)|rkcs_test)_\\S+"),
           "the API key to a secret key (sk_...) or a restricted key (rk_...)");
@@ -379,11 +385,17 @@ public final class StripePayments implements RefundHandler, PaymentCloser {
       }
       var stripe = new StripePayments(engine, this, currency);
       if (maintenance != null) { // a mocked engine returns null
-        MaintenanceSettings settings = MaintenanceSettings.of(maintenance);
-        PaymentCloser others = ((ConfiguredHandlers) maintenance).fromBuilder(PaymentCloser.class);
-        settings.paymentCloser(others == null ? stripe : beside(stripe, others));
+        register(stripe, maintenance);
       }
       return stripe;
+    }
+
+    private static void register(StripePayments stripe, Maintenance maintenance) {
+      MaintenanceSettings settings = MaintenanceSettings.of(maintenance);
+      var handlers = (ConfiguredHandlers) maintenance;
+      PaymentCloser others = handlers.fromBuilder(PaymentCloser.class);
+      settings.paymentCloser(others == null ? stripe : beside(stripe, others));
+      handlers.fallBackTo(stripe);
     }
 
     private static PaymentCloser beside(StripePayments stripe, PaymentCloser others) {

@@ -10,7 +10,6 @@
  *         .webhookSecret(webhookSecret)
  *         .currency(Currency.getInstance("USD"))
  *         .build(engine);
- * MaintenanceSettings.of(engine.maintenance()).refundHandler(stripe);
  *
  * // After placing an order:
  * Optional<PaymentIntent> intent = stripe.createPaymentIntent(order.id());

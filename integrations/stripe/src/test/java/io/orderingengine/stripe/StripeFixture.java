@@ -3,7 +3,6 @@ package io.orderingengine.stripe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
@@ -44,7 +43,6 @@ abstract class StripeFixture {
             .currency(Currency.getInstance("USD"))
             .apiBase(url) // only for a mock
             .build(engine);
-    MaintenanceSettings.of(engine.maintenance()).refundHandler(stripe);
     // end::plainStripe[]
     return stripe;
   }

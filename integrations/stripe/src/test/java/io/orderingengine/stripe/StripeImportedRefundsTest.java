@@ -2,7 +2,6 @@ package io.orderingengine.stripe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
@@ -29,7 +28,6 @@ final class StripeImportedRefundsTest extends StripeFixture {
   @BeforeEach
   void payAndRefundWithoutAnId() throws Exception {
     stripe = settings().build(imported);
-    MaintenanceSettings.of(imported.maintenance()).refundHandler(stripe);
     NewProduct lamp = NewProduct.of("Acme", "Lamp").option("red", Money.of(15_000), 1);
     Checkout cart =
         Checkout.by(imported.users().register(NewUser.named("Ada")).orElseThrow().id())

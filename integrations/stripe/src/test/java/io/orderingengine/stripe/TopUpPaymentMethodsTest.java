@@ -1,7 +1,7 @@
 package io.orderingengine.stripe;
 
-import static com.stripe.param.checkout.SessionCreateParams.PaymentMethodType.CARD;
-import static com.stripe.param.checkout.SessionCreateParams.PaymentMethodType.IDEAL;
+import static com.stripe.param.checkout.SessionCreateParams.AllowedPaymentMethodType.CARD;
+import static com.stripe.param.checkout.SessionCreateParams.AllowedPaymentMethodType.IDEAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.order.OrderId;
@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a top-up takes only cards, unless the application chooses its payment methods. */
+/** Tests that a top-up takes only cards, unless the application lists its payment methods. */
 final class TopUpPaymentMethodsTest extends StripeFixture {
   private static final String WALLET = "https://shop.example/wallet";
-  private static final String FIRST_TYPE = "payment_method_types[0]";
+  private static final String FIRST_TYPE = "allowed_payment_method_types[0]";
 
   private final OrderId topUp =
       engine.balances().placeTopUp(current().userId(), Money.of(5_000), "k").orElseThrow().id();
@@ -28,7 +28,7 @@ final class TopUpPaymentMethodsTest extends StripeFixture {
     String page = stripe.checkoutUrl(topUp, WALLET).orElseThrow();
 
     assertThat(sessionTypes()).containsExactly("card");
-    assertThat(stripe.checkoutUrl(topUp, WALLET, more -> more.addPaymentMethodType(CARD)))
+    assertThat(stripe.checkoutUrl(topUp, WALLET, more -> more.addAllowedPaymentMethodType(CARD)))
         .contains(page);
   }
 
@@ -51,7 +51,7 @@ final class TopUpPaymentMethodsTest extends StripeFixture {
 
   @Test
   void applicationCanNameOtherMethods() throws Exception {
-    assertThat(stripe.checkoutUrl(topUp, WALLET, more -> more.addPaymentMethodType(IDEAL)))
+    assertThat(stripe.checkoutUrl(topUp, WALLET, more -> more.addAllowedPaymentMethodType(IDEAL)))
         .isPresent();
 
     assertThat(sessionTypes()).containsExactly("ideal");
@@ -63,10 +63,28 @@ final class TopUpPaymentMethodsTest extends StripeFixture {
     "automatic_payment_methods[enabled], true",
     "excluded_payment_method_types[0], sepa_debit"
   })
-  void otherWaysToChooseMethodsAreLeftAlone(String name, String value) throws Exception {
+  void otherSettingsOfMethodsKeepTheLimit(String name, String value) throws Exception {
     assertThat(stripe.createPaymentIntent(topUp, more -> more.putExtraParam(name, value)))
         .isPresent();
 
-    assertThat(account.all("payment_intent", FIRST_TYPE)).containsOnlyNulls();
+    assertThat(account.all("payment_intent", FIRST_TYPE)).containsExactly("card");
+  }
+
+  @Test
+  void emptyListKeepsTheLimit() throws Exception {
+    assertThat(
+            stripe.checkoutUrl(
+                topUp, WALLET, more -> more.addAllAllowedPaymentMethodType(List.of())))
+        .isPresent();
+
+    assertThat(sessionTypes()).containsExactly("card");
+  }
+
+  @Test
+  void extraParameterCanNameOtherMethods() throws Exception {
+    assertThat(stripe.createPaymentIntent(topUp, more -> more.putExtraParam(FIRST_TYPE, "ideal")))
+        .isPresent();
+
+    assertThat(account.all("payment_intent", FIRST_TYPE)).containsExactly("ideal");
   }
 }
