@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.3</version>
+    <version>4.2.1</version>
     <relativePath />
   </parent>
 
@@ -18,6 +18,8 @@
 
   <properties>
     <java.version>17</java.version>
+    <!-- Spring Boot's H2 2.5 can lose the commits of a file, so the engine refuses a file on it. -->
+    <h2.version>2.6.260</h2.version>
     <ordering-engine.version>0.1.0-SNAPSHOT</ordering-engine.version>
   </properties>
 
