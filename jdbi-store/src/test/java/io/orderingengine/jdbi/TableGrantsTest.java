@@ -6,11 +6,15 @@ import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.TestPayments;
@@ -18,12 +22,14 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MariaDbServer;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
+import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.schema.MigrationScript;
 import io.orderingengine.order.Checkout;
@@ -33,18 +39,22 @@ import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.TaxTotals;
+import io.orderingengine.user.NewUser;
 import io.orderingengine.value.Money;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jdbi.v3.core.Jdbi;
 
 /** Tests that a process starts only if its database user can use every table. */
 class TableGrantsTest {
   private static final String WRITE = "SELECT, INSERT, UPDATE, DELETE";
   private static final String VERSIONS = "ordering_schema_version";
+  private static final String SEQUENCE = "ordering_id_block_id_seq";
   private static final List<String> TABLES =
       MigrationScript.of(Dialect.H2.database()).stream()
           .flatMap(MigrationScript::createdColumns)
@@ -191,6 +201,75 @@ class TableGrantsTest {
     }
   }
 
+  /** With a global right, MariaDB's catalog hides the user's other rights. */
+  @OnEachDatabase({MARIADB, MYSQL})
+  void rightsOfAllLevelsAddUp(DatabaseKind kind) {
+    String role =
+        "; GRANT ROLE_NAME TO USER_NAME; SET DEFAULT ROLE ROLE_NAME "
+            + (kind == MARIADB ? "FOR" : "TO")
+            + " USER_NAME";
+    List<String> combinations =
+        List.of(
+            "GRANT SELECT ON *.* TO USER_NAME; GRANT ALL ON `SHOP`.* TO USER_NAME",
+            "GRANT SELECT ON *.* TO USER_NAME; GRANT ALL ON `SHOP%`.* TO USER_NAME",
+            "GRANT SELECT ON *.* TO USER_NAME; GRANT INSERT, UPDATE, DELETE ON EACH_TABLE TO USER_NAME",
+            "GRANT INSERT ON *.* TO USER_NAME; GRANT SELECT, UPDATE, DELETE ON `SHOP`.* TO USER_NAME",
+            "GRANT SELECT ON `SHOP%`.* TO USER_NAME; GRANT ALL ON EACH_TABLE TO USER_NAME",
+            "GRANT SELECT ON *.* TO USER_NAME; GRANT ALL ON `SHOP`.* TO ROLE_NAME" + role,
+            "GRANT SELECT ON *.* TO ROLE_NAME; GRANT ALL ON `SHOP`.* TO USER_NAME" + role,
+            "GRANT SELECT ON `SHOP`.* TO USER_NAME; GRANT ALL ON EACH_TABLE TO ROLE_NAME" + role);
+    try (var clerk = new DatabaseUser(kind, "SELECT")) {
+      assertAll(
+          combinations.stream()
+              .map(
+                  grants ->
+                      () ->
+                          assertThatCode(() -> clerk.assertWritesEventsWith(grants))
+                              .as(grants)
+                              .doesNotThrowAnyException()));
+    }
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL})
+  void globalSelectNeitherHidesNorReplacesAMissingRight(DatabaseKind kind) {
+    try (var clerk = new DatabaseUser(kind, WRITE)) {
+      execute(clerk.owner, "GRANT SELECT ON *.* TO " + clerk.name);
+      clerk.revoke("INSERT", "ordering_event");
+      execute(clerk.owner, grantsNamedBy(clerk::start, "ordering_event"));
+      clerk.assertSells();
+    }
+  }
+
+  @OnEachDatabase
+  void readOnlyStoreSaysSoOnce(DatabaseKind kind) {
+    try (var reader = new DatabaseUser(kind, "SELECT");
+        var log = new StoreWarningCollector()) {
+      try (JdbiStore store = JdbiStore.of(reader.pool).build()) {
+        assertThat(store.isReadOnly()).isTrue();
+        assertThat(store.isReadOnly()).isTrue();
+      }
+      assertThat(log.containing("counts as read-only"))
+          .filteredOn(line -> line.toLowerCase(Locale.ROOT).contains(reader.name))
+          .singleElement(STRING)
+          .contains("may insert into none of the tables", "events");
+    }
+  }
+
+  /** Logical replication copies the rows, but leaves the sequence at its start. */
+  @OnEachDatabase(POSTGRESQL)
+  void writerNeedsTheSequenceThatAFailoverLeavesBehind(DatabaseKind kind) {
+    try (var clerk = new DatabaseUser(kind, WRITE)) {
+      clerk.assertSells();
+      execute(
+          clerk.owner,
+          "ALTER SEQUENCE " + SEQUENCE + " RESTART",
+          "REVOKE ALL ON SEQUENCE " + SEQUENCE + " FROM " + clerk.name);
+
+      execute(clerk.owner, grantsNamedBy(clerk::assertSells, SEQUENCE));
+      clerk.assertSells();
+    }
+  }
+
   @OnEachDatabase({MARIADB, MYSQL})
   void validationNamesGrantForHiddenTable(DatabaseKind kind) {
     try (var clerk = new DatabaseUser(kind, WRITE)) {
@@ -256,6 +335,9 @@ class TableGrantsTest {
       if (isInnoDb()) {
         execute(owner, "GRANT UPDATE ON " + VERSIONS + " TO " + name);
       }
+      if (kind == POSTGRESQL && rights.equals(WRITE)) {
+        execute(owner, "GRANT USAGE ON SEQUENCE " + SEQUENCE + " TO " + name);
+      }
       pool.setJdbcUrl(url.replaceAll("(user|password)=[^&]*&?|;DB_CLOSE_DELAY=-1", ""));
       pool.setUsername(name);
       pool.setPassword("");
@@ -292,9 +374,55 @@ class TableGrantsTest {
       }
     }
 
+    /** Creates another user and a role, which have only the given rights. */
+    void assertWritesEventsWith(String grants) {
+      String user = "u" + UUID.randomUUID().toString().substring(0, 8);
+      String schema =
+          Jdbi.create(owner)
+              .withHandle(handle -> handle.select("SELECT DATABASE()").mapTo(String.class).one());
+      execute(owner, "CREATE USER " + user, "CREATE ROLE " + user + "_role");
+      for (String grant : grants.split("; ", -1)) {
+        String sql =
+            grant
+                .replace("SHOP", schema)
+                .replace("USER_NAME", user)
+                .replace("ROLE_NAME", user + "_role");
+        execute(
+            owner,
+            TABLES.stream()
+                .map(table -> sql.replace("EACH_TABLE", table))
+                .distinct()
+                .toArray(String[]::new));
+      }
+      try (var other = new HikariDataSource()) {
+        other.setJdbcUrl(pool.getJdbcUrl());
+        other.setUsername(user);
+        other.setMaximumPoolSize(4);
+        assertWritesEvents(JdbiStore.of(other).build());
+      } finally {
+        execute(owner, "DROP USER " + user, "DROP ROLE " + user + "_role");
+      }
+    }
+
+    private static void assertWritesEvents(JdbiStore store) {
+      try (OrderingEngine engine =
+          OrderingEngine.builder()
+              .manualMaintenance()
+              .store(store)
+              .eventDelivery(Delivery.to(event -> {}))
+              .build()) {
+        assertThat(store.isReadOnly()).as("read-only").isFalse();
+        engine.users().register(NewUser.named("Ada")).orElseThrow();
+        assertThat(engine.maintenance().runOnce().deliveredEvents()).isOne();
+      }
+    }
+
     @Override
     public void close() {
       pool.close();
+      if (isInnoDb()) {
+        execute(owner, "DROP USER " + name); // it may have rights on the whole server
+      }
       owner.close();
     }
   }

@@ -164,6 +164,7 @@ class QuorumCommitTest {
         pool,
         "CREATE ROLE " + role + " LOGIN",
         "GRANT ALL ON ALL TABLES IN SCHEMA public TO " + role,
+        "GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO " + role,
         setup.formatted(role));
     String url = hanging.server.url().replace("user=postgres", "user=" + role);
     shop.close();

@@ -53,11 +53,15 @@ abstract sealed class InnoDb implements Database permits MariaDb, MySql {
     return handle.createQuery("SELECT DATABASE()").mapTo(String.class).findFirst().orElse(null);
   }
 
-  /** Reads the columns' rights, which include those of roles, but not {@code DELETE}. */
+  /**
+   * Reads the columns' rights, which never include {@code DELETE}. A right that is not listed may
+   * still exist: a global {@code SELECT} makes MariaDB omit the user's rights on the database.
+   */
   @Override
   public String rightsQuery(Handle handle) {
-    return "SELECT TABLE_NAME, MAX(PRIVILEGES LIKE '%select%'), MAX(PRIVILEGES LIKE '%insert%'),"
-        + " MAX(PRIVILEGES LIKE '%update%'), NULL FROM INFORMATION_SCHEMA.COLUMNS"
+    return "SELECT TABLE_NAME, NULLIF(MAX(PRIVILEGES LIKE '%select%'), 0),"
+        + " NULLIF(MAX(PRIVILEGES LIKE '%insert%'), 0), NULLIF(MAX(PRIVILEGES LIKE '%update%'), 0),"
+        + " NULL FROM INFORMATION_SCHEMA.COLUMNS"
         + " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME LIKE ? GROUP BY TABLE_NAME";
   }
 

@@ -158,6 +158,20 @@ public final class PostgreSql implements Database {
         + " WHERE t.relname LIKE ? AND t.relkind IN ('r', 'p') AND pg_table_is_visible(t.oid)";
   }
 
+  /** An insert needs no right on the sequence, but skipping ids after a failover does. */
+  @Override
+  public @Nullable String deniedSequence(Handle handle, String table) {
+    return handle
+        .select(
+            "SELECT s FROM pg_get_serial_sequence(CAST(to_regclass(?) AS TEXT), 'id') AS s"
+                + " WHERE NOT (has_sequence_privilege(s, 'USAGE, UPDATE')"
+                + " AND has_sequence_privilege(s, 'USAGE, SELECT'))",
+            table)
+        .mapTo(String.class)
+        .findOne()
+        .orElse(null);
+  }
+
   @Override
   public List<Simple> beginRead(Timeouts timeouts) {
     return begin(
