@@ -4,7 +4,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.jdbi.JdbiStore;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -20,7 +19,6 @@ final class CrashRecoverySoak {
   private static final int ORDERS = 20;
 
   private static final int KILL_ATTEMPTS = 3;
-  private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(2);
 
   private final Random random = new Random(1);
   private final ScriptedDatabaseServer server;
@@ -46,7 +44,7 @@ final class CrashRecoverySoak {
   static SoakResult run(ScriptedDatabaseServer server, int kills) throws Exception {
     try (HikariDataSource pool = SoakFixture.pool(server.url())) {
       SoakFixture shop = SoakFixture.open(pool);
-      run(server, kills, (url, name) -> CheckoutWorker.start(shop, url, name));
+      run(server, kills, (url, name) -> CheckoutWorker.start(shop, url, name, Duration.ZERO));
       SoakResult found = shop.compare(JdbiStore.of(pool).build());
       String figures = "%,d kills of the server and %,d of the shop: ".formatted(kills, kills);
       return new SoakResult(found.passed(), figures + found.summary());
@@ -109,19 +107,7 @@ final class CrashRecoverySoak {
    * of a command.
    */
   private void awaitOrders() {
-    Instant end = Instant.now().plus(PROGRESS_TIMEOUT);
-    for (WorkerProcess worker : workers) {
-      long enough = worker.results() + ORDERS;
-      while (worker.results() < enough) {
-        if (!worker.isAlive()) {
-          throw new IllegalStateException("a shop has ended without a kill");
-        }
-        if (Instant.now().isAfter(end)) {
-          throw new IllegalStateException("a shop has sold nothing for " + PROGRESS_TIMEOUT);
-        }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-      }
-    }
+    workers.forEach(worker -> worker.awaitResults(ORDERS));
     LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(100_000)));
   }
 }

@@ -1,6 +1,7 @@
 package io.orderingengine.soak;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -31,21 +32,30 @@ public final class Main {
 
   /**
    * Runs a soak test. The arguments are the test's name, the server's control script, and the
-   * length of the run.
+   * length of the run. {@code file-kills} needs no server, and takes a folder instead.
    */
   public static void main(String[] arguments) throws Exception {
-    Goal goal = GOALS.get(arguments[0]);
-    if (goal == null) {
-      throw new IllegalArgumentException(arguments[0] + " is none of " + GOALS.keySet());
-    }
     SoakResult found;
-    try (ScriptedDatabaseServer server = ScriptedDatabaseServer.start(arguments[1])) {
-      found = goal.run(server, Integer.parseInt(arguments[2]));
+    try {
+      found = run(arguments[0], arguments[1], Integer.parseInt(arguments[2]));
     } catch (IOException | RuntimeException failure) {
       failure.printStackTrace();
       found = new SoakResult(false, failure.toString());
     }
     System.out.println(found.summary());
     System.exit(found.passed() ? 0 : 1);
+  }
+
+  private static SoakResult run(String name, String location, int amount) throws Exception {
+    if (name.equals("file-kills")) {
+      return FileCrashSoak.run(Path.of(location), amount);
+    }
+    Goal goal = GOALS.get(name);
+    if (goal == null) {
+      throw new IllegalArgumentException(name + " is none of " + GOALS.keySet());
+    }
+    try (ScriptedDatabaseServer server = ScriptedDatabaseServer.start(location)) {
+      return goal.run(server, amount);
+    }
   }
 }

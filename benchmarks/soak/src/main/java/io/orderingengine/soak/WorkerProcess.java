@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ final class WorkerProcess {
   private static final int CALLERS = 8;
   private static final String BROKEN = "connection broken .";
   private static final long PAUSE = Duration.ofMillis(50).toNanos();
+  private static final Duration PROGRESS_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMinutes(2);
 
   private final Process process;
@@ -77,9 +79,19 @@ final class WorkerProcess {
     }
   }
 
-  /** Returns the number of results that the process has printed. */
-  long results() {
-    return results.get();
+  /** Waits until the process has printed {@code more} further results. */
+  void awaitResults(int more) {
+    Instant end = Instant.now().plus(PROGRESS_TIMEOUT);
+    long enough = results.get() + more;
+    while (results.get() < enough) {
+      if (!process.isAlive()) {
+        throw new IllegalStateException("a shop has ended without a kill");
+      }
+      if (Instant.now().isAfter(end)) {
+        throw new IllegalStateException("a shop has sold nothing for " + PROGRESS_TIMEOUT);
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
   }
 
   /** Returns how often a connection has broken while the engine was using it. */
@@ -87,8 +99,9 @@ final class WorkerProcess {
     return brokenConnections.get();
   }
 
-  boolean isAlive() {
-    return process.isAlive();
+  /** Waits for the process to end, and returns false if it still runs after the timeout. */
+  boolean endsWithin(Duration timeout) throws InterruptedException {
+    return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Kills the process, and waits until its output has been processed. */
