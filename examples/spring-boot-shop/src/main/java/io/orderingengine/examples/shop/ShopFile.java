@@ -22,6 +22,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertiesPropertySource;
 import org.springframework.core.io.support.EncodedResource;
 import org.springframework.core.io.support.PropertySourceFactory;
+import org.springframework.util.Assert;
 import org.springframework.util.FileCopyUtils;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -51,7 +52,7 @@ final class ShopFile {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ShopFile.class);
 
-  /** Warns of tax settings that are valid, but probably not meant. */
+  /** Refuses to guess whether prices include the tax, and warns of a rate that looks mistyped. */
   ShopFile(ShopSettings settings, Environment environment) {
     BigDecimal percent = settings.taxPercent();
     if (percent.signum() > 0 && percent.compareTo(BigDecimal.ONE) < 0) {
@@ -59,10 +60,10 @@ final class ShopFile {
           "shop.yml: tax-percent is {}, which means {}%. For {}%, write that number",
           percent, percent, percent.movePointRight(2).toPlainString());
     }
-    if (percent.signum() > 0
-        && !Binder.get(environment).bind("shop.tax-included", Boolean.class).isBound()) {
-      LOGGER.warn("shop.yml: tax-included is missing, so the cart adds the tax to your prices");
-    }
+    Assert.isTrue(
+        percent.signum() == 0
+            || Binder.get(environment).bind("shop.tax-included", Boolean.class).isBound(),
+        "shop.yml needs tax-included: true if your prices include the tax, or false if the cart adds it");
   }
 
   /** Accepts a currency in any case, also in the console's setting, which copies the shop's. */

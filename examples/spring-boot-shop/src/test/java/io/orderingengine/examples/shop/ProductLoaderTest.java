@@ -36,6 +36,7 @@ final class ProductLoaderTest {
         currency: EUR
         delivery: 4.00
         tax-percent: 19
+        tax-included: false
         products:
           - id: mug
             name: Mug
@@ -192,12 +193,19 @@ final class ProductLoaderTest {
   }
 
   @Test
-  void doubtfulTaxSettingsWarnAndStart() throws IOException {
-    String complete = MUG.replace("tax-percent: 19", "tax-percent: 19\n  tax-included: false");
+  void taxIncludedIsRequiredUnlessThereIsNoTax() throws IOException {
+    for (String line : List.of("", "  tax-included:\n")) {
+      String incomplete = MUG.replace("  tax-included: false\n", line);
+      assertThatThrownBy(() -> start(incomplete))
+          .hasStackTraceContaining("shop.yml needs tax-included: true if");
+      start(incomplete.replace("tax-percent: 19", "tax-percent: 0"));
+    }
+  }
 
-    assertThat(logOfStart(complete)).doesNotContain("shop.yml: tax");
-    assertThat(logOfStart(MUG)).contains("shop.yml: tax-included is missing");
-    assertThat(logOfStart(complete.replace(": 19", ": 0.19")))
+  @Test
+  void doubtfulTaxRateWarnsAndStarts() throws IOException {
+    assertThat(logOfStart(MUG)).doesNotContain("shop.yml: tax");
+    assertThat(logOfStart(MUG.replace(": 19", ": 0.19")))
         .contains("tax-percent is 0.19, which means 0.19%. For 19%,");
   }
 
