@@ -239,4 +239,13 @@ final class EngineJacksonModulesTest {
     assertThatThrownBy(() -> jackson3.readValue(request, Checkout.class))
         .hasMessageContaining("Cannot construct");
   }
+
+  @Test
+  void runsOnTheVersionsThatTheBuildNames() {
+    assertThat(
+            com.fasterxml.jackson.databind.cfg.PackageVersion.VERSION
+                + " "
+                + tools.jackson.databind.cfg.PackageVersion.VERSION)
+        .isEqualTo(System.getProperty("tests.jackson"));
+  }
 }
