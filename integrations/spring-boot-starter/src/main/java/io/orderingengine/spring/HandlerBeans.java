@@ -1,6 +1,5 @@
 package io.orderingengine.spring;
 
-import io.orderingengine.event.OrderingEventHandler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -10,7 +9,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * The beans of one handler type. Chooses the single handler that the engine calls, and reports the
+ * The beans of one handler type. Chooses the single handler that the engine calls, and refuses the
  * beans that this handler cannot call.
  *
  * @param work what such a handler receives, such as "events"
@@ -27,20 +26,20 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
    * @param current the handler that is set now, or null
    */
   T choose(T primary, @Nullable T fromBuilder, @Nullable T current) {
-    if (current == null || (!current.equals(fromBuilder) && isBean(current))) {
+    if (current == null
+        || current == primary
+        || (!current.equals(fromBuilder) && isBean(current))) {
       return usePrimary(primary);
     }
     List<String> names = namesOf(current);
     if (names.isEmpty()) {
-      uncalled(List.of(), "unless the handler that the application has set on the engine calls it")
-          .forEach(HandlerBeans::warn);
-    } else {
-      checkOthers(names);
+      refuseBesideOwnHandler();
     }
+    checkOthers(names);
     return current;
   }
 
-  /** Returns {@code primary}, and reports the other beans that are not injected into it. */
+  /** Returns {@code primary}, and refuses the other beans that are not injected into it. */
   T usePrimary(T primary) {
     List<String> names = namesOf(primary);
     checkOthers(names.isEmpty() ? names().stream().filter(this::isPrimary).toList() : names);
@@ -58,36 +57,32 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
     }
   }
 
-  /**
-   * A delivered event is deleted, so a bean that misses it can never catch up. Refunds and open
-   * payments that reach the wrong handler remain as open work.
-   */
-  private void checkOthers(List<String> called) {
-    if (called.isEmpty()) {
-      return;
-    }
-    List<String> problems =
-        uncalled(called, "because the engine calls only '" + called.get(0) + "'");
-    if (type == OrderingEventHandler.class && !problems.isEmpty()) {
-      throw new IllegalStateException(String.join("; ", problems));
-    }
-    problems.forEach(HandlerBeans::warn);
+  /** Nothing shows whether a handler that is not a bean calls the beans. */
+  private void refuseBesideOwnHandler() {
+    throw new IllegalStateException(
+        ("the %1$s bean '%2$s' gets no %3$s, because the application has set another handler on the"
+                + " engine: remove one of them, or declare that handler as the @Primary %1$s bean,"
+                + " and let it call the other beans")
+            .formatted(type.getSimpleName(), String.join("', '", names()), work));
   }
 
-  private List<String> uncalled(List<String> called, String reason) {
+  private void checkOthers(List<String> called) {
+    List<String> problems = called.isEmpty() ? List.of() : uncalled(called);
+    if (!problems.isEmpty()) {
+      throw new IllegalStateException(String.join("; ", problems));
+    }
+  }
+
+  private List<String> uncalled(List<String> called) {
     List<String> others = names().stream().filter(name -> !called.contains(name)).toList();
     Set<String> injected = others.isEmpty() ? Set.of() : InjectedBeans.into(called, beans);
     return others.stream()
         .filter(name -> !injected.contains(name))
         .map(
             name ->
-                "the %1$s bean '%2$s' gets no %3$s, %4$s: inject '%2$s' there and call it, or remove the bean"
-                    .formatted(type.getSimpleName(), name, work, reason))
+                "the %1$s bean '%2$s' gets no %3$s, because the engine calls only '%4$s': inject '%2$s' there and call it, or remove the bean"
+                    .formatted(type.getSimpleName(), name, work, called.get(0)))
         .toList();
-  }
-
-  private static void warn(String problem) {
-    LOGGER.log(Level.WARNING, problem);
   }
 
   private List<String> names() {

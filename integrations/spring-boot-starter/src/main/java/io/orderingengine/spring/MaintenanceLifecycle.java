@@ -22,8 +22,8 @@ import org.springframework.util.ClassUtils;
 /**
  * Registers the handler beans with the engine's maintenance, and runs the maintenance while the
  * application context is running. The handlers are not looked up until the context starts, because
- * they may depend on the engine. A handler that the application has set on the builder takes
- * precedence over the beans.
+ * they may depend on the engine. A handler that the application has set on the builder must be one
+ * of the beans, if there are any.
  */
 final class MaintenanceLifecycle implements SmartLifecycle {
   private final OrderingEngine engine;

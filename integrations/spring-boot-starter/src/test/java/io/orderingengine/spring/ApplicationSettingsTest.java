@@ -35,12 +35,14 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.context.support.GenericApplicationContext;
 
-/** Tests that handler beans do not replace what the application has set on its engine. */
+/** Tests handler beans beside what the application has set on its engine. */
 final class ApplicationSettingsTest {
   private static final Money PRICE = Money.of(1_000);
 
@@ -74,6 +76,23 @@ final class ApplicationSettingsTest {
     };
   }
 
+  private static ApplicationContextRunner withEngine(
+      ApplicationContextRunner runner,
+      UnaryOperator<OrderingEngineBuilder> onBuilder,
+      Consumer<MaintenanceSettings> afterBuild) {
+    return runner.withInitializer(
+        context ->
+            ((GenericApplicationContext) context)
+                .registerBean(
+                    OrderingEngine.class,
+                    () -> {
+                      var builder = context.getBean(OrderingEngineBuilder.class);
+                      OrderingEngine engine = onBuilder.apply(builder).build();
+                      afterBuild.accept(MaintenanceSettings.of(engine.maintenance()));
+                      return engine;
+                    }));
+  }
+
   /**
    * Starts an application with its own engine bean, runs a task, and returns the starter's
    * warnings.
@@ -84,21 +103,19 @@ final class ApplicationSettingsTest {
       Consumer<MaintenanceSettings> afterBuild,
       Consumer<OrderingEngine> task) {
     try (var log = new StarterLogCapture()) {
-      runner
-          .withInitializer(
-              context ->
-                  ((GenericApplicationContext) context)
-                      .registerBean(
-                          OrderingEngine.class,
-                          () -> {
-                            var builder = context.getBean(OrderingEngineBuilder.class);
-                            OrderingEngine engine = onBuilder.apply(builder).build();
-                            afterBuild.accept(MaintenanceSettings.of(engine.maintenance()));
-                            return engine;
-                          }))
+      withEngine(runner, onBuilder, afterBuild)
           .run(context -> task.accept(context.getBean(OrderingEngine.class)));
       return log.messages();
     }
+  }
+
+  private static void assertRefused(ApplicationContextRunner runner, String problem) {
+    runner.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContainingAll(problem, "@Primary"));
   }
 
   /** Asserts that the delivery has the application's single attempt, and not the default of 20. */
@@ -148,24 +165,26 @@ final class ApplicationSettingsTest {
     }
 
     @Bean
-    OrderingEngine engine(OrderingEngineBuilder builder, OrderingEventHandler mails) {
-      OrderingEventHandler wrapper = event -> mails.handle(requireNonNull(event));
+    @Primary
+    OrderingEventHandler wrapper(@Qualifier("mails") OrderingEventHandler mails) {
+      return event -> mails.handle(requireNonNull(event));
+    }
+
+    @Bean
+    OrderingEngine engine(OrderingEngineBuilder builder, OrderingEventHandler wrapper) {
       return builder.eventDelivery(Delivery.to(wrapper).timeout(Duration.ofSeconds(60))).build();
     }
   }
 
   @Test
-  void wrapperOfBeanKeepsTimeout() {
-    try (var log = new StarterLogCapture()) {
-      application
-          .withUserConfiguration(SlowMails.class)
-          .run(
-              context -> {
-                var set = (ConfiguredHandlers) context.getBean(OrderingEngine.class).maintenance();
-                assertThat(requireNonNull(set.current(Delivery.class)).timeout()).hasSeconds(60);
-              });
-      assertThat(log.messages()).singleElement().asString().contains("unless the handler");
-    }
+  void wrapperThatIsABeanKeepsTimeout() {
+    application
+        .withUserConfiguration(SlowMails.class)
+        .run(
+            context -> {
+              var set = (ConfiguredHandlers) context.getBean(OrderingEngine.class).maintenance();
+              assertThat(requireNonNull(set.current(Delivery.class)).timeout()).hasSeconds(60);
+            });
   }
 
   static final class MethodReference {
@@ -204,13 +223,8 @@ final class ApplicationSettingsTest {
 
   @ParameterizedTest
   @ValueSource(classes = {MethodReference.class, ForgottenStub.class})
-  void replacedBeanCausesAWarningWhereverItIsInjected(Class<?> configuration) {
-    try (var log = new StarterLogCapture()) {
-      application
-          .withUserConfiguration(configuration)
-          .run(context -> assertThat(context).hasNotFailed());
-      assertThat(log.messages()).singleElement().asString().contains("'cards' gets no refunds");
-    }
+  void replacedBeanIsRefusedWhereverItIsInjected(Class<?> configuration) {
+    assertRefused(application.withUserConfiguration(configuration), "'cards' gets no refunds");
   }
 
   @Test
@@ -232,40 +246,46 @@ final class ApplicationSettingsTest {
   }
 
   @Test
-  void eventHandlerThatIsSetAfterBuildIsKept() {
-    List<String> warnings =
-        run(
-            application.withBean("mails", OrderingEventHandler.class, () -> failing("bean")),
-            builder -> builder,
-            settings -> settings.eventDelivery(Delivery.to(failing("own")).attempts(1)),
-            ApplicationSettingsTest::failOneDelivery);
-    assertThat(called).containsExactly("own");
-    assertThat(warnings).singleElement().asString().contains("'mails' gets no events");
+  void eventHandlerBesideABeanIsRefused() {
+    var withBean = application.withBean("mails", OrderingEventHandler.class, () -> failing("bean"));
+    Delivery own = Delivery.to(failing("own"));
+    assertRefused(
+        withEngine(withBean, builder -> builder.eventDelivery(own), settings -> {}),
+        "'mails' gets no events");
+    assertRefused(
+        withEngine(withBean, builder -> builder, settings -> settings.eventDelivery(own)),
+        "'mails' gets no events");
   }
 
   @Test
-  void refundHandlerOfBuilderIsKept() {
-    List<String> warnings =
-        run(
+  void refundHandlerOfBuilderIsKeptWithoutABean() {
+    run(
+        application,
+        builder -> builder.refundHandler(refunds("own")),
+        settings -> {},
+        ApplicationSettingsTest::sendOneRefund);
+    assertThat(called).containsExactly("own");
+  }
+
+  @Test
+  void refundHandlerOfBuilderBesideABeanIsRefused() {
+    assertRefused(
+        withEngine(
             application.withBean("cards", RefundHandler.class, () -> refunds("bean")),
             builder -> builder.refundHandler(refunds("own")),
-            settings -> {},
-            ApplicationSettingsTest::sendOneRefund);
-    assertThat(called).containsExactly("own");
-    assertThat(warnings).singleElement().asString().contains("'cards' gets no refunds");
+            settings -> {}),
+        "'cards' gets no refunds");
   }
 
   @Test
-  void closerOfBuilderIsKeptEvenIfBeanRegistersItself() {
+  void closerOfBuilderBesideABeanThatRegistersItselfIsRefused() {
     PaymentCloser bean = closer("bean");
-    List<String> warnings =
-        run(
+    assertRefused(
+        withEngine(
             application.withBean("cards", PaymentCloser.class, () -> bean),
             builder -> builder.paymentCloser(closer("own")),
-            settings -> settings.paymentCloser(bean),
-            this::closeOnePayment);
-    assertThat(called).containsExactly("own");
-    assertThat(warnings).singleElement().asString().contains("'cards' gets no open payments");
+            settings -> settings.paymentCloser(bean)),
+        "'cards' gets no open payments");
   }
 
   /** A closer bean may create a provider's integration, which registers itself as the closer. */

@@ -199,7 +199,7 @@ final class UncalledHandlersTest {
         .isEmpty();
   }
 
-  static final class TwoProviders {
+  static final class TwoHandlers {
     @Bean
     @Primary
     RefundHandler cardRefunds() {
@@ -210,7 +210,9 @@ final class UncalledHandlersTest {
     RefundHandler walletRefunds() {
       return request -> "wallet";
     }
+  }
 
+  static final class TwoClosers {
     @Bean
     @Primary
     PaymentCloser cardCloser() {
@@ -225,9 +227,19 @@ final class UncalledHandlersTest {
 
   @Test
   void refundHandlersAndClosersAreCheckedToo() {
-    assertThat(warnings(application.withUserConfiguration(TwoProviders.class)))
-        .satisfiesExactly(
-            refunds -> assertThat(refunds).contains("'walletRefunds' gets no refunds"),
-            closer -> assertThat(closer).contains("'walletCloser' gets no open payments"));
+    application
+        .withUserConfiguration(TwoHandlers.class)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasStackTraceContaining("'walletRefunds' gets no refunds"));
+    application
+        .withUserConfiguration(TwoClosers.class)
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasStackTraceContaining("'walletCloser' gets no open payments"));
   }
 }
