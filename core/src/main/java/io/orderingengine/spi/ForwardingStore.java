@@ -134,6 +134,11 @@ public abstract class ForwardingStore implements OrderingStore {
   }
 
   @Override
+  public void checkCallersTransaction() {
+    store.checkCallersTransaction();
+  }
+
+  @Override
   public void close() {
     store.close();
   }

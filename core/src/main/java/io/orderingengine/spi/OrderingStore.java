@@ -239,6 +239,13 @@ public interface OrderingStore extends AutoCloseable {
     return false;
   }
 
+  /**
+   * Throws an {@link IllegalStateException} if the calling thread has a transaction that this store
+   * should {@linkplain #joined join}, but does not. The engine calls this method on the caller's
+   * thread before each command, but not before a query. The default implementation does nothing.
+   */
+  default void checkCallersTransaction() {}
+
   /** Releases the resources that the store itself has opened. */
   @Override
   void close();

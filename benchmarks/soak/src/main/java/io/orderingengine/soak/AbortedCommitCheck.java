@@ -60,7 +60,7 @@ final class AbortedCommitCheck {
 
   private void sell(DataSource pool, String keyPrefix) {
     Checkout cart = Checkout.by(shop.customer()).item(shop.mug(), 1);
-    var store = JdbiStore.of(counting(DataSource.class, pool)).build();
+    var store = JdbiStore.of(counting(DataSource.class, pool)).sameForAllThreads(true).build();
     try (OrderingEngine engine =
         OrderingEngine.builder().manualMaintenance().store(store).build()) {
       for (int i = 0; aborted.get() < aborts && i < aborts * MAX_ORDERS_PER_ABORT; i++) {

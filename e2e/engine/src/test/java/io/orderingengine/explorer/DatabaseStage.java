@@ -50,6 +50,7 @@ final class DatabaseStage implements Stage, AutoCloseable {
   private OrderingStore open(DataSource dataSource) {
     var builder =
         JdbiStore.of(dataSource)
+            .sameForAllThreads(true)
             .tablePrefix(database.prefix())
             .switchMultiQueries(false)
             .lockTimeout(TestDatabase.LOCK_TIMEOUT);

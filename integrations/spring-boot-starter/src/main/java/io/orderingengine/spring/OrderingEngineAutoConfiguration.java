@@ -23,10 +23,12 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -41,8 +43,14 @@ import org.springframework.transaction.jta.JtaTransactionManager;
 class OrderingEngineAutoConfiguration {
   @Bean
   static TransactionManagerRegistrar orderingEngineSpringTransactions(
-      ObjectProvider<ConfigurableTransactionManager> managers) {
-    return new TransactionManagerRegistrar(managers, new SpringTransactionTracker());
+      ObjectProvider<ConfigurableTransactionManager> managers, Environment settings) {
+    // A post-processor is created before the properties bean.
+    boolean allowsSeparateCommits =
+        Binder.get(settings)
+            .bind("ordering-engine.allow-separate-commits", Boolean.class)
+            .orElse(false);
+    return new TransactionManagerRegistrar(
+        managers, new SpringTransactionTracker(), allowsSeparateCommits);
   }
 
   /**
@@ -79,6 +87,7 @@ class OrderingEngineAutoConfiguration {
     JdbiStoreBuilder builder =
         JdbiStore.of(primary)
             .tablePrefix(properties.tablePrefix())
+            .sameForAllThreads(properties.sameForAllThreads())
             .reserveConnections(properties.reserveConnections())
             .switchMultiQueries(properties.switchMultiQueries())
             .answerTimeout(properties.answerTimeout())

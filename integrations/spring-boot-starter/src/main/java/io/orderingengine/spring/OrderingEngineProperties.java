@@ -20,6 +20,8 @@ import org.springframework.util.unit.DataSize;
  * @param foreignKeys Whether tables are created and validated with foreign keys.
  * @param primaryDataSource Lookup key of the primary database, if the DataSource is an
  *     AbstractRoutingDataSource over a primary and its replicas; "default" for its default target.
+ * @param sameForAllThreads Whether the DataSource gives every thread the same data, although the
+ *     engine does not know its class.
  * @param allowSeparateCommits Whether the application starts although the engine does not join its
  *     transactions, so that an order survives a rollback.
  * @param allowBinaryColumns Existing columns, each as table.column, in which entities may store the
@@ -60,6 +62,7 @@ record OrderingEngineProperties(
     @DefaultValue("ordering_") String tablePrefix,
     @DefaultValue("true") boolean foreignKeys,
     @Nullable String primaryDataSource,
+    @DefaultValue("false") boolean sameForAllThreads,
     @DefaultValue("false") boolean allowSeparateCommits,
     @DefaultValue List<String> allowBinaryColumns,
     @DefaultValue("true") boolean reserveConnections,

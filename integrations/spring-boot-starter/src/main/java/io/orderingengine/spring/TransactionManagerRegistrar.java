@@ -5,9 +5,14 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.transaction.ConfigurableTransactionManager;
 
-/** Adds a {@link SpringTransactionTracker} to every transaction manager bean. */
+/**
+ * Adds a {@link SpringTransactionTracker}, and {@link SeparateCommits} if they are allowed, to
+ * every transaction manager bean.
+ */
 record TransactionManagerRegistrar(
-    ObjectProvider<ConfigurableTransactionManager> managers, SpringTransactionTracker tracker)
+    ObjectProvider<ConfigurableTransactionManager> managers,
+    SpringTransactionTracker tracker,
+    boolean allowsSeparateCommits)
     implements BeanPostProcessor, SmartInitializingSingleton {
   /**
    * Adds the tracker to each transaction manager as it is created, because other beans may run
@@ -16,7 +21,7 @@ record TransactionManagerRegistrar(
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
     if (bean instanceof ConfigurableTransactionManager manager) {
-      tracker.listenTo(manager);
+      listenTo(manager);
     }
     return bean;
   }
@@ -27,6 +32,13 @@ record TransactionManagerRegistrar(
    */
   @Override
   public void afterSingletonsInstantiated() {
-    managers.forEach(tracker::listenTo);
+    managers.forEach(this::listenTo);
+  }
+
+  private void listenTo(ConfigurableTransactionManager manager) {
+    tracker.listenTo(manager);
+    if (allowsSeparateCommits) {
+      SeparateCommits.ALLOWED.listenTo(manager);
+    }
   }
 }

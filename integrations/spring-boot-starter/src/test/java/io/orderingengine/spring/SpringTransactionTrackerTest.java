@@ -62,7 +62,8 @@ final class SpringTransactionTrackerTest {
   private final ApplicationContextRunner application =
       new ApplicationContextRunner()
           .withConfiguration(AutoConfigurations.of(OrderingEngineAutoConfiguration.class))
-          .withPropertyValues("ordering-engine.jobs=false")
+          .withPropertyValues(
+              "ordering-engine.jobs=false", "ordering-engine.same-for-all-threads=true")
           .withBean(DataSource.class, () -> pool)
           .withBean(
               DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(pool));

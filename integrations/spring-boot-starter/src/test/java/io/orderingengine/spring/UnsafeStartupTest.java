@@ -28,6 +28,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -114,6 +115,14 @@ final class UnsafeStartupTest {
         transactional.withBean(
             OrderingEngine.class,
             () -> OrderingEngine.builder().store(separateStore().build()).build()));
+  }
+
+  @Test
+  void unknownDataSourceNeedsItsDeclaration() {
+    String same = "ordering-engine.same-for-all-threads=true";
+    ApplicationContextRunner application = application(new DelegatingDataSource(database) {});
+    assertRefused(application, same);
+    assertStarts(application.withPropertyValues(same));
   }
 
   @Test

@@ -30,7 +30,12 @@ public final class OptionalDependencies {
 
   /** Returns whether the class loader of {@code object} or of the thread has the named class. */
   static boolean isPresent(Object object, String type) {
-    return visibleTo(object, type).findAny().isPresent();
+    return find(object, type).isPresent();
+  }
+
+  /** Returns the named class from the class loader of {@code object} or of the thread. */
+  static Optional<Class<?>> find(Object object, String type) {
+    return visibleTo(object, type).findFirst();
   }
 
   private static Stream<Class<?>> visibleTo(Object object, String type) {
@@ -91,6 +96,12 @@ public final class OptionalDependencies {
             .findFirst()
             .orElse(null);
     return () -> found == null ? null : call(found, of);
+  }
+
+  /** Looks up a static getter. The supplier returns null if the getter is missing or throws. */
+  static Supplier<@Nullable Object> staticGetter(Class<?> type, String name) {
+    Method found = method(type, name).orElse(null);
+    return () -> found == null ? null : call(found, type);
   }
 
   /**

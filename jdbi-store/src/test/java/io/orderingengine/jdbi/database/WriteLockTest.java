@@ -42,7 +42,8 @@ class WriteLockTest {
   @TempDir Path folder;
 
   private static MugShopFixture shop(DataSource database) {
-    return new MugShopFixture(JdbiStore.of(database).build(), Duration.ofSeconds(10));
+    return new MugShopFixture(
+        JdbiStore.of(database).sameForAllThreads(true).build(), Duration.ofSeconds(10));
   }
 
   /**

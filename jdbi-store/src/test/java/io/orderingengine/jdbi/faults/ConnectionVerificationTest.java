@@ -57,6 +57,7 @@ class ConnectionVerificationTest {
     try (TestDatabase database = kind.take();
         JdbiStore store =
             JdbiStore.of(JdbcProxy.statements(database.unpooled(), leftover))
+                .sameForAllThreads(true)
                 .tablePrefix(database.prefix())
                 .build();
         var shop = new MugShopFixture(store)) {

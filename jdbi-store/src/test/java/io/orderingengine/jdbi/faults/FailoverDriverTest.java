@@ -51,7 +51,11 @@ class FailoverDriverTest {
                 }
               });
       try (var shop =
-          new MugShopFixture(JdbiStore.of(resending).tablePrefix(database.prefix()).build())) {
+          new MugShopFixture(
+              JdbiStore.of(resending)
+                  .sameForAllThreads(true)
+                  .tablePrefix(database.prefix())
+                  .build())) {
         isArmed.set(true);
         shop.assertSells();
 

@@ -98,6 +98,7 @@ final class VerifiedShop implements AutoCloseable {
     pool = new HikariDataSource(config);
     JdbiStore store =
         JdbiStore.of(sockets.resending(pool))
+            .sameForAllThreads(true)
             .tablePrefix(database.prefix())
             .answerTimeout(answerTimeout)
             .joining(tracking(transaction::get))

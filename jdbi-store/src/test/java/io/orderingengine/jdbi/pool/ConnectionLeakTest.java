@@ -175,6 +175,7 @@ class ConnectionLeakTest {
         MugShopFixture shop =
             proxied.shop.restartedWith(
                 JdbiStore.of(JdbcProxy.connections(pool, failing))
+                    .sameForAllThreads(true)
                     .tablePrefix(proxied.prefix)
                     .build())) {
       failuresLeft.set(3);
@@ -199,7 +200,8 @@ class ConnectionLeakTest {
               }
               return result;
             });
-    try (MugShopFixture shop = new MugShopFixture(JdbiStore.of(failingOnClose).build());
+    try (MugShopFixture shop =
+            new MugShopFixture(JdbiStore.of(failingOnClose).sameForAllThreads(true).build());
         OrderingStore verificationStore = JdbiStore.of(database).build()) {
       failing.set(true);
       shop.assertSells();

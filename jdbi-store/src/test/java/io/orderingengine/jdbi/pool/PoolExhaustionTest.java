@@ -69,7 +69,7 @@ class PoolExhaustionTest {
   }
 
   private static OrderingStore store(TestDatabase database, HikariDataSource pool) {
-    return JdbiStore.of(pool).tablePrefix(database.prefix()).build();
+    return JdbiStore.of(pool).sameForAllThreads(true).tablePrefix(database.prefix()).build();
   }
 
   @OnEachDatabase(soakOnly = {DatabaseKind.MARIADB, DatabaseKind.MYSQL})

@@ -105,7 +105,7 @@ class PoolLifecycleTest {
   }
 
   private static MugShopFixture shop(DataSource pool) {
-    return new MugShopFixture(JdbiStore.of(pool).build());
+    return new MugShopFixture(JdbiStore.of(pool).sameForAllThreads(true).build());
   }
 
   private static void awaitBorrowed(int count, HikariDataSource pool) {
@@ -229,7 +229,8 @@ class PoolLifecycleTest {
   void storeDoesNotReopenClosedTomcatPool(boolean reserved) throws Exception {
     org.apache.tomcat.jdbc.pool.DataSource pool = tomcat();
     try (MugShopFixture shop =
-        new MugShopFixture(JdbiStore.of(pool).reserveConnections(reserved).build())) {
+        new MugShopFixture(
+            JdbiStore.of(pool).sameForAllThreads(true).reserveConnections(reserved).build())) {
       ConnectionPool first = pool.getPool();
       awaitBorrowed(reserved ? 2 : 0, first::getActive);
       pool.close();
@@ -345,7 +346,8 @@ class PoolLifecycleTest {
   void connectionIsBorrowedOnCallingThreadIfReserveIsDisabled() {
     Set<Thread> borrowers = ConcurrentHashMap.newKeySet();
     try (HikariDataSource pool = watchedHikari(borrowers);
-        JdbiStore store = JdbiStore.of(pool).reserveConnections(false).build()) {
+        JdbiStore store =
+            JdbiStore.of(pool).sameForAllThreads(true).reserveConnections(false).build()) {
       assertThat(store.reserveIds(1)).isPositive();
       assertThat(borrowers).containsOnly(Thread.currentThread());
       assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();

@@ -85,7 +85,7 @@ class ReserveWarningsTest {
 
   @Test
   void failedRenewalsAreLoggedOnce() throws Exception {
-    try (JdbiStore store = JdbiStore.of(pool).build()) {
+    try (JdbiStore store = JdbiStore.of(pool).sameForAllThreads(true).build()) {
       Waits.await("the reserve is full")
           .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 2);
       failing = "getConnection";
@@ -97,7 +97,7 @@ class ReserveWarningsTest {
 
   @Test
   void failureToReturnConnectionIsLogged() {
-    try (JdbiStore store = JdbiStore.of(pool).build()) {
+    try (JdbiStore store = JdbiStore.of(pool).sameForAllThreads(true).build()) {
       assertThat(store.reserveIds(1)).isPositive();
       failing = "close";
     }

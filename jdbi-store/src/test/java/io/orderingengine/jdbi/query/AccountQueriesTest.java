@@ -40,7 +40,7 @@ class AccountQueriesTest {
     DataSource database = kind.newDatabase();
     TestDatabase.createTables(database);
     try (var recorder = new StatementRecorder(database.getConnection())) {
-      JdbiStore store = JdbiStore.of(recorder.dataSource()).build();
+      JdbiStore store = JdbiStore.of(recorder.dataSource()).sameForAllThreads(true).build();
       try (OrderingEngine engine =
           OrderingEngine.builder().manualMaintenance().store(store).clock(clock).build()) {
         NewProduct mugs = NewProduct.named("Mug", Money.of(1_000), 99);

@@ -79,7 +79,7 @@ class SentStatementsTest {
     try (OrderingEngine engine =
         OrderingEngine.builder()
             .manualMaintenance()
-            .store(JdbiStore.of(database).build())
+            .store(JdbiStore.of(database).sameForAllThreads(true).build())
             .clock(SettableClock.at(Instant.parse("2026-03-01T10:00:00Z")))
             .build()) {
       NewProduct mugs =

@@ -274,7 +274,7 @@ class StatementCountTest {
     try (var recorder =
         new StatementRecorder(H2Databases.dataSource("mem:statements").getConnection())) {
       Schema.in(recorder.dataSource()).migrate();
-      var shop = new Shop(JdbiStore.of(recorder.dataSource()).build());
+      var shop = new Shop(JdbiStore.of(recorder.dataSource()).sameForAllThreads(true).build());
       Map<String, Cost> costs = costs(shop, () -> new Cost(recorder.count(), 0));
       print("H2", costs);
       costs.forEach(
@@ -298,7 +298,7 @@ class StatementCountTest {
               sent.add(sql);
               return proceed.call();
             });
-    var shop = new Shop(JdbiStore.of(recording).build());
+    var shop = new Shop(JdbiStore.of(recording).sameForAllThreads(true).build());
     try (shop.engine) {
       OrderId order = shop.placed(1);
       sent.clear();

@@ -313,7 +313,12 @@ class ConnectionSettingsRestoredTest {
     assertUnchanged.run();
     schema.migrate();
     assertUnchanged.run();
-    var store = JdbiStore.of(pool).tablePrefix(prefix).lockTimeout(Duration.ofMillis(100)).build();
+    var store =
+        JdbiStore.of(pool)
+            .sameForAllThreads(true)
+            .tablePrefix(prefix)
+            .lockTimeout(Duration.ofMillis(100))
+            .build();
     assertUnchanged.run();
     try (MugShopFixture shop = new MugShopFixture(store, Duration.ofSeconds(4))) {
       assertUnchanged.run();

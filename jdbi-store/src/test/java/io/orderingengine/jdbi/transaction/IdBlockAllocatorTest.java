@@ -38,6 +38,6 @@ class IdBlockAllocatorTest {
               texts.add(sql);
               return proceed.call();
             });
-    return JdbiStore.of(watched).tablePrefix(database.prefix()).build();
+    return JdbiStore.of(watched).sameForAllThreads(true).tablePrefix(database.prefix()).build();
   }
 }

@@ -65,7 +65,8 @@ class InterleavedCallsTest {
               }
               return proceed.call();
             });
-    OrderingStore store = JdbiStore.of(stopping).tablePrefix(shop.tables.prefix()).build();
+    OrderingStore store =
+        JdbiStore.of(stopping).sameForAllThreads(true).tablePrefix(shop.tables.prefix()).build();
     List<List<T>> all = new ArrayList<>();
     try (OrderingEngine engine =
         OrderingEngine.builder().manualMaintenance().store(store).build()) {
@@ -228,7 +229,8 @@ class InterleavedCallsTest {
               return proceed.call();
             });
     String prefix = shop.tables.prefix();
-    OrderingStore store = JdbiStore.of(recording).tablePrefix(prefix).build();
+    OrderingStore store =
+        JdbiStore.of(recording).sameForAllThreads(true).tablePrefix(prefix).build();
 
     try (OrderingEngine engine =
         OrderingEngine.builder().manualMaintenance().store(store).build()) {

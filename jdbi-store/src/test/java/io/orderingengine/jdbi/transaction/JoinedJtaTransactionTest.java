@@ -70,6 +70,7 @@ class JoinedJtaTransactionTest {
 
   private JdbiStoreBuilder joining(DataSource pool) {
     return JdbiStore.of(pool)
+        .sameForAllThreads(true)
         .tablePrefix(prefix)
         .lockTimeout(TestDatabase.LOCK_TIMEOUT)
         .joiningJta(REGISTRY::getTransactionStatus);

@@ -63,7 +63,7 @@ class LostTransactionTest {
     ApplicationNotesTable.create(database);
     other =
         new MugShopFixture(
-            JdbiStore.of(database.dataSource()).tablePrefix(database.prefix()).build());
+            database.store(database.dataSource()).allowSeparateCommits(true).build());
   }
 
   @AfterEach

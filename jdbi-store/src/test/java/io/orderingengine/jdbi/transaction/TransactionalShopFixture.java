@@ -65,7 +65,7 @@ final class TransactionalShopFixture implements AutoCloseable {
     otherProcess =
         OrderingEngine.builder()
             .manualMaintenance()
-            .store(tables.open())
+            .store(tables.store(pool).allowSeparateCommits(true).build())
             .commandTimeout(COMMAND_TIMEOUT)
             .build();
     jdbc = new JdbcTemplate(pool);

@@ -74,6 +74,7 @@ public final class CommandGateway {
   }
 
   private MonitoredCall begin(String kind, @Nullable OrderId order, CompositeListener ofCall) {
+    executions.context().store().checkCallersTransaction();
     return new MonitoredCall(
         executions, reader, ofCall.isEnabled() ? new CommandMonitor(kind, order, ofCall) : null);
   }

@@ -60,7 +60,7 @@ final class Application implements AutoCloseable {
     this.joining = joining;
     this.manager = manager;
     otherManager = new DataSourceTransactionManager(otherPool);
-    JdbiStoreBuilder store = JdbiStore.of(database.pool);
+    JdbiStoreBuilder store = JdbiStore.of(database.pool).sameForAllThreads(true);
     engine =
         switch (joining) {
           case STARTER -> start(allowsSeparateCommits);
@@ -82,6 +82,7 @@ final class Application implements AutoCloseable {
   private OrderingEngine start(boolean allowsSeparateCommits) {
     TestPropertyValues.of(
             "ordering-engine.jobs=false",
+            "ordering-engine.same-for-all-threads=true",
             "ordering-engine.allow-separate-commits=" + allowsSeparateCommits)
         .applyTo(context);
     context.registerBean(DataSource.class, () -> database.injected);

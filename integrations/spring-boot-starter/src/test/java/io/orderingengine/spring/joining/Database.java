@@ -37,7 +37,7 @@ final class Database implements AutoCloseable {
   /** The data source that the application injects. */
   final DataSource injected;
 
-  private final AutoCloseable realPool;
+  final AutoCloseable realPool;
   private final Connection observer;
   private final long earlierOrders;
   private final LocalContainerEntityManagerFactoryBean entities =
@@ -64,7 +64,7 @@ final class Database implements AutoCloseable {
     try (var engine =
         OrderingEngine.builder()
             .manualMaintenance()
-            .store(JdbiStore.of(pool).allowSeparateCommits(true).build())
+            .store(JdbiStore.of(pool).sameForAllThreads(true).allowSeparateCommits(true).build())
             .build()) {
       var ada = engine.users().register(NewUser.named("Ada")).orElseThrow();
       var mug = engine.catalog().add(NewProduct.named("Mug", Money.of(1), 100_000)).orElseThrow();

@@ -14,7 +14,7 @@ import java.util.List;
 import org.springframework.transaction.jta.JtaTransactionManager;
 
 /** The JTA transaction manager, without a transaction log on disk. */
-final class Narayana {
+public final class Narayana {
   static {
     String store = "com.arjuna.ats.internal.arjuna.objectstore.VolatileStore";
     System.setProperty("ObjectStoreEnvironmentBean.objectStoreType", store);
@@ -28,7 +28,7 @@ final class Narayana {
 
   private Narayana() {}
 
-  static JtaTransactionManager manager() {
+  public static JtaTransactionManager manager() {
     var manager = new JtaTransactionManager(TransactionManager.transactionManager());
     manager.setTransactionSynchronizationRegistry(REGISTRY);
     manager.afterPropertiesSet();

@@ -154,7 +154,7 @@ final class TransactionManagersTest {
               .loadClass(PlainSpringProgram.class.getName())
               .getDeclaredMethod("run", DataSource.class);
       program.setAccessible(true);
-      program.invoke(null, database.pool);
+      program.invoke(null, database.realPool);
 
       assertThat(
               new JdbcTemplate(database.pool)

@@ -181,7 +181,9 @@ class MultiQuerySwitchTest {
     try (HikariDataSource pool = poolOfOne(MySqlServer.dataSource(url));
         OrderingEngine engine =
             engine(
-                JdbiStore.of(JdbcProxy.statements(pool, router)).joining(tracking(joined::get)))) {
+                JdbiStore.of(JdbcProxy.statements(pool, router))
+                    .sameForAllThreads(true)
+                    .joining(tracking(joined::get)))) {
       refuses.set(true);
       int atStartup = refusals.get();
       sell(
