@@ -97,8 +97,8 @@ final class EngineMaintenance implements Maintenance, ConfiguredHandlers, StoreS
   }
 
   @Override
-  public void fallBackTo(RefundHandler handler) {
-    settings.fallbackRefundHandler = handler;
+  public void fallBackTo(Object refundHandler) {
+    settings.fallbackRefundHandler = (RefundHandler) refundHandler;
   }
 
   /** Starts a thread that starts each task once it is enabled and {@link AutomaticStart} agrees. */

@@ -1,6 +1,5 @@
 package io.orderingengine.support;
 
-import io.orderingengine.payment.RefundHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +17,10 @@ public interface ConfiguredHandlers {
   /**
    * Sets the handler of a provider's integration. It sends the refunds for which the application
    * has no handler, or whose payment the application's handler does not know.
+   *
+   * @param refundHandler a {@code RefundHandler}, on which this package cannot depend
    */
-  void fallBackTo(RefundHandler handler);
+  void fallBackTo(Object refundHandler);
 
   /** Keeps the engine from starting further tasks by itself, because the caller will start them. */
   void cancelAutomaticStart();

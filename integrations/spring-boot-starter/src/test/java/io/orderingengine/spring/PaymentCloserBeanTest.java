@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
@@ -65,15 +64,6 @@ final class PaymentCloserBeanTest {
     @Override
     public CloseResult close(CloseRequest request) {
       return CloseResult.cancelled();
-    }
-  }
-
-  /** A closer like {@link ApplicationCloser} that could call the lazy bean, but never does. */
-  record PrimaryCloser(OrderingEngine engine, ObjectProvider<SelfRegisteringCloser> other)
-      implements PaymentCloser {
-    @Override
-    public CloseResult close(CloseRequest request) {
-      return new ApplicationCloser(engine).close(request);
     }
   }
 
@@ -119,7 +109,7 @@ final class PaymentCloserBeanTest {
         application.withInitializer(
             context -> {
               var beans = (GenericApplicationContext) context;
-              beans.registerBean(PrimaryCloser.class, bean -> bean.setPrimary(true));
+              beans.registerBean(ApplicationCloser.class, bean -> bean.setPrimary(true));
               beans.registerBean(SelfRegisteringCloser.class, bean -> bean.setLazyInit(true));
             }));
   }

@@ -199,7 +199,7 @@ final class UncalledHandlersTest {
         .isEmpty();
   }
 
-  static final class TwoHandlers {
+  static final class TwoProviders {
     @Bean
     @Primary
     RefundHandler cardRefunds() {
@@ -210,9 +210,7 @@ final class UncalledHandlersTest {
     RefundHandler walletRefunds() {
       return request -> "wallet";
     }
-  }
 
-  static final class TwoClosers {
     @Bean
     @Primary
     PaymentCloser cardCloser() {
@@ -227,19 +225,9 @@ final class UncalledHandlersTest {
 
   @Test
   void refundHandlersAndClosersAreCheckedToo() {
-    application
-        .withUserConfiguration(TwoHandlers.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("'walletRefunds' gets no refunds"));
-    application
-        .withUserConfiguration(TwoClosers.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("'walletCloser' gets no open payments"));
+    assertThat(warnings(application.withUserConfiguration(TwoProviders.class)))
+        .satisfiesExactly(
+            refunds -> assertThat(refunds).contains("'walletRefunds' gets no refunds"),
+            closer -> assertThat(closer).contains("'walletCloser' gets no open payments"));
   }
 }

@@ -3,12 +3,11 @@ package io.orderingengine.jdbi.host;
 import static io.orderingengine.jdbi.host.OptionalDependencies.get;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -38,19 +37,15 @@ final class DataSourceWrappers {
 
   /** Returns what a known wrapper calls for a connection, or nothing for any other object. */
   static List<Object> partsOf(Object wrapper) {
-    return parts(wrapper).filter(Objects::nonNull).map(Objects::requireNonNull).toList();
-  }
-
-  private static Stream<@Nullable Object> parts(Object wrapper) {
     if (WITH_FIELDS.contains(wrapper.getClass().getName())) {
       return dataSourceFields(wrapper);
     }
     if (isDataSourceProxy(wrapper)) {
-      return Stream.of(get(wrapper, "getTarget"));
+      return listOf(get(wrapper, "getTarget"));
     }
     if (get(wrapper, "arc_bean", "getScope") instanceof Class<?> quarkusScope
         && quarkusScope.getName().equals(APPLICATION_SCOPE)) {
-      return Stream.of(get(wrapper, "arc_contextualInstance"));
+      return listOf(get(wrapper, "arc_contextualInstance"));
     }
     return springProxyParts(wrapper);
   }
@@ -61,24 +56,28 @@ final class DataSourceWrappers {
   }
 
   /** Includes the advice, because an aspect can prepare each connection for a tenant. */
-  private static Stream<@Nullable Object> springProxyParts(Object proxy) {
+  private static List<Object> springProxyParts(Object proxy) {
+    List<Object> parts = new ArrayList<>();
     if (Objects.equals(get(proxy, "getTargetSource", "isStatic"), true)
         && get(proxy, "getAdvisors") instanceof Object[] advisors) {
-      return Stream.concat(
-          Stream.of(get(proxy, "getTargetSource", "getTarget")),
-          Stream.of(advisors)
-              .map(each -> Objects.requireNonNullElse(get(each, "getAdvice"), each)));
+      parts.addAll(listOf(get(proxy, "getTargetSource", "getTarget")));
+      for (Object advisor : advisors) {
+        parts.add(Objects.requireNonNullElse(get(advisor, "getAdvice"), advisor));
+      }
     }
-    return Stream.empty();
+    return parts;
   }
 
-  private static Stream<@Nullable Object> dataSourceFields(Object wrapper) {
-    return Stream.<Class<?>>iterate(
-            wrapper.getClass(), type -> type != Object.class, Class::getSuperclass)
-        .flatMap(type -> Stream.of(type.getDeclaredFields()))
-        .filter(field -> !Modifier.isStatic(field.getModifiers()))
-        .map(field -> valueOf(field, wrapper))
-        .filter(DataSource.class::isInstance);
+  private static List<Object> dataSourceFields(Object wrapper) {
+    List<Object> parts = new ArrayList<>();
+    for (Class<?> type = wrapper.getClass(); type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (valueOf(field, wrapper) instanceof DataSource part) {
+          parts.add(part);
+        }
+      }
+    }
+    return parts;
   }
 
   private static @Nullable Object valueOf(Field field, Object wrapper) {
@@ -87,5 +86,9 @@ final class DataSourceWrappers {
     } catch (IllegalAccessException closedModule) {
       return null;
     }
+  }
+
+  private static List<Object> listOf(@Nullable Object part) {
+    return part == null ? List.of() : List.of(part);
   }
 }
