@@ -1,5 +1,6 @@
 package io.orderingengine.spring;
 
+import io.orderingengine.event.OrderingEventHandler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * The beans of one handler type. Chooses the single handler that the engine calls, and refuses the
+ * The beans of one handler type. Chooses the single handler that the engine calls, and reports the
  * beans that this handler cannot call.
  *
  * @param work what such a handler receives, such as "events"
@@ -35,14 +36,23 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
     if (names.isEmpty()) {
       refuseBesideOwnHandler();
     }
-    checkOthers(names);
+    refuse(uncalled(names));
     return current;
   }
 
-  /** Returns {@code primary}, and refuses the other beans that are not injected into it. */
+  /**
+   * Returns {@code primary}, and reports the other beans that are not injected into it. A delivered
+   * event is deleted, so a bean that misses it can never catch up. Refunds and open payments remain
+   * as open work, and a test may replace their handlers with a primary bean.
+   */
   T usePrimary(T primary) {
     List<String> names = namesOf(primary);
-    checkOthers(names.isEmpty() ? names().stream().filter(this::isPrimary).toList() : names);
+    List<String> problems =
+        uncalled(names.isEmpty() ? names().stream().filter(this::isPrimary).toList() : names);
+    if (type == OrderingEventHandler.class) {
+      refuse(problems);
+    }
+    problems.forEach(problem -> LOGGER.log(Level.WARNING, problem));
     return primary;
   }
 
@@ -66,14 +76,16 @@ record HandlerBeans<T>(Class<T> type, String work, ConfigurableListableBeanFacto
             .formatted(type.getSimpleName(), String.join("', '", names()), work));
   }
 
-  private void checkOthers(List<String> called) {
-    List<String> problems = called.isEmpty() ? List.of() : uncalled(called);
+  private static void refuse(List<String> problems) {
     if (!problems.isEmpty()) {
       throw new IllegalStateException(String.join("; ", problems));
     }
   }
 
   private List<String> uncalled(List<String> called) {
+    if (called.isEmpty()) {
+      return List.of();
+    }
     List<String> others = names().stream().filter(name -> !called.contains(name)).toList();
     Set<String> injected = others.isEmpty() ? Set.of() : InjectedBeans.into(called, beans);
     return others.stream()

@@ -278,6 +278,26 @@ final class ApplicationSettingsTest {
   }
 
   @Test
+  void beanOnTheBuilderMustCallThePrimaryBean() {
+    RefundHandler wallets = refunds("wallets");
+    withEngine(
+            application
+                .withBean("wallets", RefundHandler.class, () -> wallets)
+                .withBean(
+                    "cards",
+                    RefundHandler.class,
+                    () -> refunds("cards"),
+                    it -> it.setPrimary(true)),
+            builder -> builder.refundHandler(wallets),
+            settings -> {})
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasStackTraceContaining("'cards' gets no refunds"));
+  }
+
+  @Test
   void closerOfBuilderBesideABeanThatRegistersItselfIsRefused() {
     PaymentCloser bean = closer("bean");
     assertRefused(
