@@ -12,6 +12,7 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.SampleShopData;
+import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
@@ -52,7 +53,8 @@ class LedgerAuditTest {
               return proceed.call();
             });
     var provider = new FakeCardProvider();
-    try (var shop = new PaymentsApiShopDriver(counted, SettableClock.at(SampleShopData.OPENED))) {
+    try (var pool = TestDatabase.pool(counted);
+        var shop = new PaymentsApiShopDriver(pool, SettableClock.at(SampleShopData.OPENED))) {
       List<Integer> counts = new ArrayList<>();
       for (int orders : List.of(2, 30)) {
         for (int i = 0; i < orders; i++) {

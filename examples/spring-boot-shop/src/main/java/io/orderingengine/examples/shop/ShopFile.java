@@ -13,16 +13,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.YamlPropertiesFactoryBean;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
 import org.springframework.core.convert.converter.Converter;
-import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertiesPropertySource;
 import org.springframework.core.io.support.EncodedResource;
 import org.springframework.core.io.support.PropertySourceFactory;
-import org.springframework.util.Assert;
 import org.springframework.util.FileCopyUtils;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -52,18 +49,14 @@ final class ShopFile {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ShopFile.class);
 
-  /** Refuses to guess whether prices include the tax, and warns of a rate that looks mistyped. */
-  ShopFile(ShopSettings settings, Environment environment) {
+  /** Warns of a tax rate that is valid, but probably not meant. */
+  ShopFile(ShopSettings settings) {
     BigDecimal percent = settings.taxPercent();
     if (percent.signum() > 0 && percent.compareTo(BigDecimal.ONE) < 0) {
       LOGGER.warn(
           "shop.yml: tax-percent is {}, which means {}%. For {}%, write that number",
           percent, percent, percent.movePointRight(2).toPlainString());
     }
-    Assert.isTrue(
-        percent.signum() == 0
-            || Binder.get(environment).bind("shop.tax-included", Boolean.class).isBound(),
-        "shop.yml needs tax-included: true if your prices include the tax, or false if the cart adds it");
   }
 
   /** Accepts a currency in any case, also in the console's setting, which copies the shop's. */

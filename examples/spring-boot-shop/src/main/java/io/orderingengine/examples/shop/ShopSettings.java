@@ -19,7 +19,7 @@ public record ShopSettings(
     Currency currency,
     @DefaultValue("") String delivery,
     BigDecimal taxPercent,
-    boolean taxIncluded,
+    Boolean taxIncluded,
     @DefaultValue List<String> countries,
     @DefaultValue("") String staffPassword,
     @DefaultValue List<ProductSettings> products) {
@@ -28,6 +28,10 @@ public record ShopSettings(
     Assert.hasText(name, "shop.yml needs a name");
     Objects.requireNonNull(currency, "shop.yml needs a currency");
     Objects.requireNonNull(taxPercent, "shop.yml needs a tax-percent");
+    Assert.isTrue(
+        taxIncluded != null || taxPercent.signum() == 0,
+        "shop.yml needs tax-included: true if your prices include the tax, or false if the cart adds it");
+    taxIncluded = Objects.requireNonNullElse(taxIncluded, false);
     Assert.isTrue(
         countries.stream().noneMatch(country -> country.matches("-.*|.*;.*")),
         "shop.yml: write the countries like [Germany, Austria]");

@@ -198,8 +198,8 @@ final class ProductLoaderTest {
       String incomplete = MUG.replace("  tax-included: false\n", line);
       assertThatThrownBy(() -> start(incomplete))
           .hasStackTraceContaining("shop.yml needs tax-included: true if");
-      start(incomplete.replace("tax-percent: 19", "tax-percent: 0"));
     }
+    start(MUG.replace("tax-percent: 19\n  tax-included: false", "tax-percent: 0"));
   }
 
   @Test
