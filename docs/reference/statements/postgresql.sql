@@ -71,7 +71,6 @@ SELECT (CAST(? AS BIGINT[]))[1] AS token;
 SELECT t.id, t.user_id, t.issued_coupon_id, t.order_date, t.status, t.total_amount, t.discount_amount, t.payment_amount, t.external_id, t.expires_at, t.version, t.created_at, t.modified_at, t.shipped_at, t.fee_amount, t.balance_amount, t.other_refunds, t.outside_amount, t.is_shared, t.accepted_at, t.kept_amount, t.chosen_balance_amount, t.deducted_amount, t.settled_amount, t.coupon_id, t.is_expired, t.own_discount, t.open_payments, t.holds, t.term_days FROM ordering_order AS t WHERE t.id = ANY(?);
 SELECT t.id, t.order_id, t.product_detail_id, t.unit_price, t.quantity, t.discount_share, t.refunded, t.restocked, t.created_at, t.modified_at, t.name, t.customer_limit_id, t.charge, t.own_discount, t.shipped, t.returned, t.checkout_tax FROM ordering_order_item AS t WHERE t.id = ANY(?);
 SELECT t.id, t.order_id, t.status, t.amount, t.paid_at, t.reference, t.created_at, t.modified_at FROM ordering_payment AS t WHERE t.id = ANY(?);
-SELECT t.id, t.name, t.created_at FROM ordering_setting AS t WHERE t.id = ANY(?);
 SELECT t.id, t.order_id, t.reference, t.received, t.is_refused, t.created_at, t.modified_at FROM ordering_outside_payment AS t WHERE t.reference = ANY(?);
 ROLLBACK;
 

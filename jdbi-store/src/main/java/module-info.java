@@ -2,7 +2,6 @@
 @SuppressWarnings("requires-transitive-automatic") // JdbiStoreBuilder.joining takes a Jdbi
 module io.orderingengine.jdbi {
   requires transitive io.orderingengine.core;
-  requires transitive io.orderingengine.imports;
   requires static transitive org.jspecify;
   requires transitive java.sql;
   requires transitive org.jdbi.v3.core;

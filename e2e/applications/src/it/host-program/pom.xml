@@ -27,6 +27,11 @@
     </dependency>
     <dependency>
       <groupId>io.orderingengine</groupId>
+      <artifactId>ordering-engine-shop-import</artifactId>
+      <version>@project.version@</version>
+    </dependency>
+    <dependency>
+      <groupId>io.orderingengine</groupId>
       <artifactId>ordering-engine-jdbi-store</artifactId>
       <version>@project.version@</version>
     </dependency>

@@ -80,10 +80,9 @@ import java.util.function.DoubleConsumer;
  * set, so {@code orders().pay(id, key)} is not a retry of {@code orders().forUser(user).pay(id,
  * key)}.
  *
- * <p>Different commands may use the same key, with three exceptions: {@code checkout} shares its
- * keys with {@code place}, {@code pay} with {@code payWithCoupon}, and {@code refundItems} with
- * {@code grantRefund}. Keys are kept forever unless {@link OrderingEngineBuilder#forgetKeysAfter}
- * is set.
+ * <p>Different commands may use the same key, with two exceptions: {@code checkout} shares its keys
+ * with {@code place}, and {@code pay} with {@code payWithCoupon}. Keys are kept forever unless
+ * {@link OrderingEngineBuilder#forgetKeysAfter} is set.
  *
  * <p>Only the engine implements this interface, and any version may add methods.
  */

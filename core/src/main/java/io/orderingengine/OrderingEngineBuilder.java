@@ -26,7 +26,6 @@ public final class OrderingEngineBuilder {
   Duration openPaymentGracePeriod = Duration.ofDays(1);
   @Nullable Boolean events;
   boolean bestSellers;
-  boolean metadataEvents = true;
   boolean sharesRefunds;
   boolean hasManualMaintenance;
   final MaintenanceSettings maintenance = new MaintenanceSettings();
@@ -134,16 +133,6 @@ public final class OrderingEngineBuilder {
    */
   public OrderingEngineBuilder events(boolean switchesOn) {
     events = switchesOn;
-    return this;
-  }
-
-  /**
-   * Sets whether a change of an order's metadata writes the event {@link
-   * io.orderingengine.event.EventType#ORDER_METADATA_CHANGED}, so that a warehouse learns of a
-   * corrected address. Enabled by default, and without effect unless {@link #events} are on.
-   */
-  public OrderingEngineBuilder metadataEvents(boolean written) {
-    metadataEvents = written;
     return this;
   }
 

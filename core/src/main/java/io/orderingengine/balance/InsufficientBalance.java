@@ -26,9 +26,6 @@ public record InsufficientBalance(UserId userId, Money required, Money available
 
   @Override
   public String message() {
-    return ("User %s has %s available, but %s is needed. For a card order, call place instead of"
-            + " checkout, and quotePlace instead of quote. Otherwise, ask for less, or top the"
-            + " balance up.")
-        .formatted(userId, available, required);
+    return "User %s has %s available, but %s is needed.".formatted(userId, available, required);
   }
 }

@@ -16,9 +16,15 @@ import io.orderingengine.value.Money;
  *     order was a sale
  * @param chargebacks the chargebacks and other reversals, minus reinstatements
  * @param recovered the part of the chargebacks that the shop did not lose
- * @param net the revenue: {@code sales - refunds - chargebacks + recovered}
+ * @param revenue {@code sales - refunds - chargebacks + recovered}, including tax
+ * @param tax the tax in the revenue; zero if the order has no rates
+ * @param collectedCharges the order's part of the {@linkplain Checkout#addCharge charges} that the
+ *     reports count as collected
+ * @param refundedCharges its part of those that they count as refunded
+ * @param unallocated the money that the order has lost or never received, and that names no item
  * @param deducted what waivers and returns took off the price before it was paid; neither a sale
  *     nor a refund
+ * @param waived the part of {@code deducted} for which no unit came back
  * @param amountDue the order's {@link Order#toPay}, whether or not it is written off
  * @param writtenOff the amount due if the shop no longer pursues it, and otherwise zero
  */
@@ -29,8 +35,13 @@ public record OrderAccount(
     Money storeCredit,
     Money chargebacks,
     Money recovered,
-    Money net,
+    Money revenue,
+    Money tax,
+    Money collectedCharges,
+    Money refundedCharges,
+    Money unallocated,
     Money deducted,
+    Money waived,
     Money amountDue,
     Money writtenOff) {
   /** Returns the amount due that the shop still pursues. */

@@ -5,10 +5,7 @@ package io.orderingengine.order;
  * default case.
  */
 public enum RepaymentReason {
-  /**
-   * The shop granted a refund with {@link Orders#grantRefund}, {@link Orders#refundItems} or {@link
-   * Orders#refund}.
-   */
+  /** The shop granted a refund with {@link Orders#grantRefund} or {@link Orders#refundGoodwill}. */
   REFUND,
   /** The order was cancelled. */
   CANCELLATION,

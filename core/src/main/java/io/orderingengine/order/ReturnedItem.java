@@ -59,8 +59,8 @@ public record ReturnedItem(
 
   /**
    * Returns a copy that withholds part of the refund, such as for the return label, a restocking
-   * fee or wear. A later {@link Orders#refund} can refund the withheld amount. Cancelling the order
-   * before shipment also refunds the withheld amount.
+   * fee or wear. A later {@link Orders#refundGoodwill} can refund the withheld amount. Cancelling
+   * the order before shipment also refunds the withheld amount.
    *
    * @param amount the total to withhold for these units, zero or more; capped at the refund for
    *     these units

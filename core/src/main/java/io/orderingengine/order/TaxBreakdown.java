@@ -12,8 +12,8 @@ import java.util.TreeMap;
  * @param pricesIncludeTax true if the cart's prices included the tax, and false if it was added
  * @param lines one entry for each line of the quote, item of the order, or line of the refund, in
  *     the same sequence. The amounts are after discounts. In an order, a replacement has no amount.
- *     In a refund, each has what this refund pays of it, which is less than the {@link RefundLine}
- *     if a plain amount or a reduction was refunded before
+ *     In a refund, each has what this refund pays of it, which is less than its {@link
+ *     CreditNoteLine} if a plain amount or a reduction was refunded before
  * @param fee the fee, or what a refund pays of it. If the cart had no fee, its rate is zero too
  * @param rates the sums per rate, lowest rate first, without those that are zero. In a refund, they
  *     include money that belongs to no line

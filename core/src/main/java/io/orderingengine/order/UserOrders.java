@@ -160,20 +160,6 @@ public interface UserOrders {
   Map<OrderId, Map<String, String>> metadata(Collection<OrderId> orderIds);
 
   /**
-   * Returns an order's {@linkplain Orders#shipments shipments}; empty unless the order is the
-   * user's.
-   */
-  List<Shipment> shipments(OrderId orderId);
-
-  /**
-   * Returns an order's {@linkplain Orders#refunds refunds}; empty unless the order is the user's.
-   */
-  List<ItemizedRefund> refunds(OrderId orderId);
-
-  /** Returns the {@linkplain Orders#taxes tax} of those of these orders that are the user's. */
-  Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds);
-
-  /**
    * Returns the successor of each of these orders that was {@linkplain Checkout#replacing
    * replaced}, so that "My orders" can leave them out. Other orders, and those of other users, are
    * absent. Takes at most two round trips.

@@ -9,7 +9,7 @@
  *
  * <pre>{@code
  * Checkout cart = Checkout.by(userId).item(optionId, 2).addFee(Money.of(500));
- * Order order = engine.orders().checkout(cart, "cart-17").orElseThrow();
+ * Order order = engine.orders().place(cart, "cart-17").orElseThrow();
  * engine.orders().ship(order.id(), NewShipment.ofRest(), parcelId).orElseThrow();
  *
  * // The customer returns one unit.

@@ -4,8 +4,7 @@ import io.orderingengine.value.Money;
 
 /**
  * The {@linkplain io.orderingengine.order.Checkout#addCharge charges on items}, such as tax, of a
- * day, a period or an order. An order counts exactly when it counts in the {@link Totals}.
- * Immutable.
+ * day or a period. An order counts exactly when it counts in the {@link Totals}. Immutable.
  *
  * <ul>
  *   <li>A return refunds its units' charges, even if the shop keeps an amount. If a cancellation
@@ -28,17 +27,17 @@ import io.orderingengine.value.Money;
  * @param refunded the charges of the units that were refunded after the order was paid, or
  *     cancelled with it
  * @param unallocated the money that the orders lost, or never received, and that names no item:
- *     refunds without {@linkplain io.orderingengine.order.ItemizedRefund#lines lines}, refunded
- *     fees and reductions, refunds in a provider's dashboard, chargebacks, waivers, and the unpaid
- *     rest of a written-off invoice. The engine cannot know how much of it is charges. Negative if
- *     such money comes back, or if a later refund or cancellation names its items
+ *     refunds without units, refunded fees and reductions, refunds in a provider's dashboard,
+ *     chargebacks, waivers, and the unpaid rest of a written-off invoice. The engine cannot know
+ *     how much of it is charges. Negative if such money comes back, or if a later refund or
+ *     cancellation names its items
  */
 public record Charges(Money collected, Money refunded, Money unallocated) {
   /** The charges of a day on which nothing happened. */
   public static final Charges ZERO = new Charges(Money.ZERO, Money.ZERO, Money.ZERO);
 
   /** Returns {@code collected - refunded}. */
-  public Money net() {
+  public Money remaining() {
     return collected.minus(refunded);
   }
 

@@ -40,8 +40,8 @@ public record Totals(
   public static final Totals ZERO =
       new Totals(0, Amounts.ZERO, Money.ZERO, Money.ZERO, Amounts.ZERO, Money.ZERO, Amounts.ZERO);
 
-  /** Returns the revenue: {@code sales - refunds - chargebacks + recovered}. */
-  public Amounts net() {
+  /** Returns the revenue, including tax: {@code sales - refunds - chargebacks + recovered}. */
+  public Amounts revenue() {
     return sales.minus(refunds).minus(new Amounts(Money.ZERO, chargebacks)).plus(recovered);
   }
 

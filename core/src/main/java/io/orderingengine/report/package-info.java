@@ -5,7 +5,7 @@
  * LocalDate day = LocalDate.of(2026, 1, 31);
  * Totals january =
  *     engine.reports().totals(day.withDayOfMonth(1), day, ZoneId.of("Asia/Seoul")).total();
- * Money revenue = january.net().total();
+ * Money revenue = january.revenue().total();
  * }</pre>
  */
 @NullMarked

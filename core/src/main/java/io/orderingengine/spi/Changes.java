@@ -80,8 +80,8 @@ public final class Changes {
   }
 
   /**
-   * Returns an id that no {@link SettingRow} may have, or the commit fails like a failed guard.
-   * Only a store that {@linkplain OrderingStore#checksUnusedSettingId checks it} receives one. A
+   * Returns an id that no {@link SettingRow} may have, or the commit fails like a failed guard. The
+   * check needs no lock, and a {@linkplain OrderingStore#joined joined} store never gets one. A
    * wrapper that builds new changes must pass it on.
    */
   public OptionalLong unusedSettingId() {

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * forwards every method, including default methods. Extend this class instead of implementing
  * {@link OrderingStore} directly. Otherwise, forgetting to forward a default method disables an
  * optional feature, such as group commit or joining the application's transactions.
- *
- * <p>The one exception is {@link #canReplaceKeys}, because a wrapper that caches rows by key would
- * become stale. Override it to return {@code store().canReplaceKeys()} if yours stays correct.
  */
 public abstract class ForwardingStore implements OrderingStore {
   private final OrderingStore store;
@@ -51,11 +48,6 @@ public abstract class ForwardingStore implements OrderingStore {
   @Override
   public boolean isReadOnly() {
     return store.isReadOnly();
-  }
-
-  @Override
-  public boolean checksUnusedSettingId() {
-    return store.checksUnusedSettingId();
   }
 
   @Override

@@ -73,30 +73,6 @@ public interface OrderingStore extends AutoCloseable {
   }
 
   /**
-   * Returns whether {@link #commit} writes {@linkplain TableColumn#isReplaceable replaceable keys},
-   * so that a row is then found by its new key only. A commit that moves a key from one row to
-   * another may fail with a {@link StoreGuardException}. The default implementation returns false,
-   * and the engine then refuses to change external ids.
-   *
-   * <p>Before you return true, handle updates in which a replaceable column differs between {@code
-   * before} and {@code after}: check the old value, write the new one, keep it unique, and update
-   * your indexes and caches. Other updates must not write that column. A wrapper that caches
-   * nothing by external id returns {@code store().canReplaceKeys()}.
-   */
-  default boolean canReplaceKeys() {
-    return false;
-  }
-
-  /**
-   * Returns whether {@link #commit} checks {@link Changes#unusedSettingId}. The check needs no
-   * lock, and a {@linkplain #joined joined} store is never asked for it. The default implementation
-   * returns false, and the engine then looks the row up before each command's commit.
-   */
-  default boolean checksUnusedSettingId() {
-    return false;
-  }
-
-  /**
    * Returns whether this store can only read at present, as on a replica. The engine then starts no
    * maintenance by itself. The default implementation returns false.
    */

@@ -6,17 +6,12 @@ import java.time.Instant;
  * A row of {@code setting}: a feature that is enabled for the whole shop. The setting applies to
  * every engine that uses the store.
  *
- * @param id the feature's id, such as {@link #REFUND_TRACKING}
+ * @param id the feature's id, such as {@link #INCOMING_STOCK}. Stored data can have rows 1 and 2,
+ *     which nothing reads
  * @param name a human-readable name of the feature
  * @param createdAt when the feature was turned on
  */
 public record SettingRow(long id, String name, Instant createdAt) implements Row {
-  /** The id of the row that exists once the shop has recorded a payment event. */
-  public static final long REFUND_TRACKING = 1;
-
-  /** The id of the row that exists once the shop has a {@link RefundPartRow}. */
-  public static final long REFUND_PARTS = 2;
-
   /** The id of the row that exists once the shop has an {@link IncomingStockRow}. */
   public static final long INCOMING_STOCK = 3;
 

@@ -93,9 +93,8 @@ public final class TableColumn<R> {
   /**
    * Returns whether an update may give this key column another value, or null. Such an update fails
    * if the column has changed since it was read, or if another row has the new key. An update with
-   * the same value before and after neither checks nor writes the column.
-   *
-   * @see OrderingStore#canReplaceKeys
+   * the same value before and after neither checks nor writes the column. A commit that moves a key
+   * from one row to another may fail with a {@link StoreGuardException}.
    */
   public boolean isReplaceable() {
     return isReplaceable;

@@ -100,7 +100,7 @@ public sealed interface Outcome<T> {
    * the one that took effect is not a replay. Use this method to write your own rows only once:
    *
    * <pre>{@code
-   * Outcome<Order> outcome = engine.orders().checkout(cart, "request-1");
+   * Outcome<Order> outcome = engine.orders().place(cart, "request-1");
    * boolean isNewOrder = outcome.isAccepted() && !outcome.wasReplayed();
    * }</pre>
    *

@@ -1,10 +1,14 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
+
 import io.orderingengine.contract.support.StoreInvariants;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -38,7 +42,10 @@ abstract class AbstractInvoiceContract extends AbstractLedgerContract {
   }
 
   final Refund takeBackOne() {
-    return engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    return engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+        .orElseThrow();
   }
 
   final boolean isUsable(IssuedCouponId coupon) {
@@ -47,7 +54,7 @@ abstract class AbstractInvoiceContract extends AbstractLedgerContract {
   }
 
   final List<OrderId> invoices() {
-    return ids(engine.reports().unpaidInvoices(PAGE));
+    return ids(TestReads.openInvoices(engine, PAGE));
   }
 
   final List<OrderId> inState(OrderState state) {

@@ -66,7 +66,7 @@ abstract class AbstractLedgerContract extends StoreContract {
   }
 
   final Refund refund(long amount) {
-    return engine.orders().refund(order, Money.of(amount)).orElseThrow();
+    return engine.orders().refundGoodwill(order, Money.of(amount)).orElseThrow();
   }
 
   /** Grants a refund, and stores it as sent without the provider's id. */

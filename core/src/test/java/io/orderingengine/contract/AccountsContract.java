@@ -36,7 +36,7 @@ public abstract class AccountsContract extends AbstractInvoiceContract {
     received("c", 400);
     engine.payments().writeOff(order).orElseThrow();
     assertThat(
-            Stream.of(account().net(), account().writtenOff(), account().outstanding())
+            Stream.of(account().revenue(), account().writtenOff(), account().outstanding())
                 .map(Money::amount))
         .containsExactly(400L, 600L, 0L);
 
@@ -64,7 +64,7 @@ public abstract class AccountsContract extends AbstractInvoiceContract {
             OrderAccount::refunds,
             OrderAccount::chargebacks,
             OrderAccount::recovered,
-            OrderAccount::net,
+            OrderAccount::revenue,
             OrderAccount::deducted,
             OrderAccount::amountDue)
         .isEqualTo(LongStream.of(980, 100, 300, 50, 630, 20, 250).mapToObj(Money::of).toList());
@@ -77,14 +77,14 @@ public abstract class AccountsContract extends AbstractInvoiceContract {
     engine.orders().ship(order).orElseThrow();
     UserOrders own = engine.orders().forUser(ada);
     assertThat(ids(own.page(OrderQuery.all(), PAGE))).containsExactly(order);
-    assertThat(own.shipments(order)).hasSize(1);
+    assertThat(own.details(order).orElseThrow().shipments()).hasSize(1);
     assertThat(own.account(order)).contains(account());
     assertThat(own.history(order)).hasSize(3).allMatch(entry -> entry.reason() == null);
 
     UserOrders other = engine.orders().forUser(user(0));
     assertThat(other.page(OrderQuery.all(), PAGE).items()).isEmpty();
     assertThat(other.page(OrderQuery.all().ofUser(ada), PAGE).items()).isEmpty();
-    assertThat(other.shipments(order)).isEmpty();
+    assertThat(other.details(order)).isEmpty();
     assertThat(other.account(order)).isEmpty();
     assertThat(other.history(order)).isEmpty();
   }

@@ -1,9 +1,11 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.AlreadyAccepted;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -32,7 +34,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   private Refund returnMugs(long mugs) {
     return engine
         .orders()
-        .refundItems(order, List.of(ReturnedItem.toStock(mug, mugs)))
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, mugs)), newKey())
         .orElseThrow();
   }
 
@@ -41,7 +43,8 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
     shipOnInvoice(0);
     long stock = stock(mug);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
-    Refund refund = engine.orders().refundItems(order, one, "return").orElseThrow();
+    Refund refund =
+        engine.orders().grantRefund(order, NewRefund.empty().items(one), "return").orElseThrow();
     assertThat(List.of(refund.amount(), refund.deducted(), refund.toBalance()))
         .extracting(Money::amount)
         .containsExactly(500L, 500L, 0L);
@@ -50,7 +53,12 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
     assertThat(stock(mug)).isEqualTo(stock + 1);
     Order paid = received("c", 500);
     assertThat(paid.payment().status()).isEqualTo(PaymentStatus.PARTLY_REFUNDED);
-    assertThat(engine.orders().refundItems(order, one, "return").orElseThrow()).isEqualTo(refund);
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(one), "return")
+                .orElseThrow())
+        .isEqualTo(refund);
     assertThat(pendingRefunds()).isEmpty();
     returnMugs(1);
     assertThat(pendingRefunds()).containsExactly("c 500");
@@ -100,7 +108,7 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
   @Test
   void unpaidOrderIsNotRefundableBeforeItIsAccepted() {
     assertRejected(
-        () -> engine.orders().refund(order, Money.of(1)),
+        () -> engine.orders().refundGoodwill(order, Money.of(1)),
         new NotRefundable(order, OrderStatus.PLACED));
   }
 
@@ -148,7 +156,12 @@ public abstract class AmountDueContract extends AbstractLedgerContract {
     OrderId both = engine.orders().checkout(cart(ada, mug, 2).item(socks, 1)).orElseThrow().id();
     List<ReturnedItem> all =
         List.of(ReturnedItem.toStock(socks, 1).keep(Money.of(500)), ReturnedItem.toStock(mug, 2));
-    assertThat(engine.orders().refundItems(both, all).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(both, NewRefund.empty().items(all), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(1_000));
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,7 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
@@ -104,7 +106,13 @@ public abstract class ArgumentsContract extends StoreContract {
     UserId ada = user(5);
     assertBadArgument(() -> engine.orders().checkout(Checkout.by(ada)), "items", "0");
     assertBadArgument(() -> engine.orders().place(Checkout.by(ada)), "items", "0");
-    assertBadArgument(() -> engine.orders().refundItems(OrderId.of(1), List.of()), "items", "0");
+    assertBadArgument(
+        () ->
+            engine
+                .orders()
+                .grantRefund(OrderId.of(1), NewRefund.empty().items(List.of()), newKey()),
+        "refund",
+        "must name units");
     assertBadArgument(() -> engine.orders().checkoutAsync(Checkout.by(ada)), "items", "0");
     assertBadArgument(() -> engine.catalog().add(NewProduct.of("a", "b")), "options", "0");
     assertBadArgument(

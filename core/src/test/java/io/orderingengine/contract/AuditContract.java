@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.audit.Drift;
@@ -8,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
@@ -85,7 +87,10 @@ public abstract class AuditContract {
     Order refunded =
         shop.engine.orders().checkout(StoreContract.cart(user, option, 3)).orElseThrow();
     List<ReturnedItem> one = List.of(ReturnedItem.discarded(option, 1));
-    shop.engine.orders().refundItems(refunded.id(), one).orElseThrow();
+    shop.engine
+        .orders()
+        .grantRefund(refunded.id(), NewRefund.empty().items(one), newKey())
+        .orElseThrow();
     shop.engine.orders().cancel(refunded.id()).orElseThrow();
     Order byCard = shop.engine.orders().place(StoreContract.cart(user, option, 1)).orElseThrow();
     StoreContract.receive(shop.engine, byCard.id(), "card", byCard.toPay().amount());

@@ -46,8 +46,8 @@ public abstract class AuditMoneyContract extends StoreContract {
     placed = engine.orders().place(cart.addCharge(mug, Money.of(4))).orElseThrow();
     OrderId order = engine.orders().place(cart).orElseThrow().id();
     receive(engine, order, "card", 9);
-    engine.orders().refund(order, Money.of(4)).orElseThrow();
-    refund = engine.orders().refund(order, Money.of(7)).orElseThrow().id();
+    engine.orders().refundGoodwill(order, Money.of(4)).orElseThrow();
+    refund = engine.orders().refundGoodwill(order, Money.of(7)).orElseThrow().id();
     paid = order.value();
   }
 
@@ -154,7 +154,7 @@ public abstract class AuditMoneyContract extends StoreContract {
         .record(order, PaymentEvent.reversed("disputed", "dp", Money.of(13)))
         .orElseThrow();
     engine.payments().collect(order, "collected").orElseThrow();
-    long released = engine.orders().refund(order, Money.of(19)).orElseThrow().id();
+    long released = engine.orders().refundGoodwill(order, Money.of(19)).orElseThrow().id();
     for (int i = 0; i < 1_000; i++) {
       engine.balances().topUp(ada, Money.of(1)).orElseThrow();
     }

@@ -74,13 +74,13 @@ public abstract class BalanceReportContract extends AbstractInvoiceContract {
   void everyChangeCountsOnItsDayAndClosedDaysStay() {
     received("c", 1_000);
     clock.advance(UNTIL_MIDNIGHT.minusNanos(1_000));
-    engine.orders().asStoreCredit().refund(order, Money.of(400)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(400)).orElseThrow();
     OrderId unpaid = place(300);
     PeriodBalances closed = report(engine, 0, 0);
     clock.advance(Duration.ofNanos(1_000));
     engine.orders().cancel(unpaid).orElseThrow();
     engine.payments().refundStoreCredit(order, "k").orElseThrow();
-    engine.orders().asStoreCredit().refund(order, Money.of(150)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(150)).orElseThrow();
     engine.balances().withdraw(ada, Money.of(20)).orElseThrow();
     clock.advance(Duration.ofDays(2));
     engine.balances().transfer(ada, user(0), Money.of(60), "gift").orElseThrow();

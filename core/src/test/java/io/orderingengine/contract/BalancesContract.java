@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.Balance;
@@ -7,6 +8,7 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
@@ -47,7 +49,10 @@ public abstract class BalancesContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(10, 9);
     OrderId checkout = engine.orders().checkout(cart(ada, red, 2)).orElseThrow().id();
-    engine.orders().refundItems(checkout, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(checkout, NewRefund.empty().item(ReturnedItem.toStock(red, 1)), newKey())
+        .orElseThrow();
     OrderId later = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
     engine.orders().pay(later).orElseThrow();
     engine.orders().cancel(later).orElseThrow();
@@ -81,6 +86,8 @@ public abstract class BalancesContract extends StoreContract {
     assertRejected(
         () -> engine.balances().withdraw(user, Money.of(41)),
         new InsufficientBalance(user, Money.of(41), Money.of(40)));
+    assertThat(engine.balances().withdraw(user, Money.of(41)).rejection().orElseThrow().message())
+        .endsWith("has 40 available, but 41 is needed.");
     UserId unknownUser = UserId.of(Long.MAX_VALUE);
     assertRejected(
         () -> engine.balances().withdraw(unknownUser, Money.of(1)), new UserNotFound(unknownUser));

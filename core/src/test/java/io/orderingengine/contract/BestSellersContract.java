@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -10,6 +11,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.Changes;
@@ -95,7 +97,8 @@ public abstract class BestSellersContract extends StoreContract {
     sell(ada, mug, 1);
     engine
         .orders()
-        .refundItems(older, List.of(ReturnedItem.toStock(option(mug, 0), 1)))
+        .grantRefund(
+            older, NewRefund.empty().item(ReturnedItem.toStock(option(mug, 0), 1)), newKey())
         .orElseThrow();
     assertThat(top(5)).containsExactly("mug 3");
   }
@@ -108,7 +111,7 @@ public abstract class BestSellersContract extends StoreContract {
     OrderId partly = sell(ada, mug, 9);
     List<ReturnedItem> some =
         List.of(ReturnedItem.toStock(option(mug, 0), 1), ReturnedItem.discarded(option(mug, 0), 2));
-    engine.orders().refundItems(partly, some).orElseThrow();
+    engine.orders().grantRefund(partly, NewRefund.empty().items(some), newKey()).orElseThrow();
     engine.orders().place(cart(ada, option(cup, 0), 8)).orElseThrow();
     OrderId cancelled = sell(ada, cup, 7);
     assertThat(top(5)).containsExactly("cup 15", "mug 6");

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -21,6 +22,7 @@ import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderQuery;
@@ -172,7 +174,10 @@ public abstract class CheckoutContract extends StoreContract {
     assertRejected(
         () -> engine.orders().checkout(cart.addDiscount(Money.of(7)), "k"), new KeyReused("k"));
     for (ProductOptionId unit : List.of(red, blue, red)) {
-      engine.orders().refundItems(order.id(), List.of(ReturnedItem.toStock(unit, 1))).orElseThrow();
+      engine
+          .orders()
+          .grantRefund(order.id(), NewRefund.empty().item(ReturnedItem.toStock(unit, 1)), newKey())
+          .orElseThrow();
     }
     assertThat(balance(ada)).isEqualTo(100);
     Checkout gift = cart(ada, red, 1).addDiscount(Money.of(Long.MAX_VALUE)).coupon(issued(ada, 5));

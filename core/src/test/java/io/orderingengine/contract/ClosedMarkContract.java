@@ -1,13 +1,14 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.contract.support.ClosedMarkInvariant;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,10 @@ public abstract class ClosedMarkContract extends AbstractLedgerContract {
     assertThat(isMarked()).isFalse();
     assertThat(engine.reports().refundedUnshippedOrders(PageRequest.oldestFirst(9)).items())
         .containsExactly(current());
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
     assertThat(isMarked()).isTrue();
   }
 
@@ -52,7 +56,10 @@ public abstract class ClosedMarkContract extends AbstractLedgerContract {
   void openPaymentKeepsOrderOpen() {
     engine.payments().open(order, "other").orElseThrow();
     received("c", 1_000);
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
     assertThat(isMarked()).isFalse();
     assertThat(engine.payments().openPayments(order)).containsExactly("other");
   }
@@ -96,14 +103,20 @@ public abstract class ClosedMarkContract extends AbstractLedgerContract {
   @Test
   void voidedShipmentReopensWrittenOffOrder() {
     shipAndWriteOff(300);
-    engine.orders().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();
+    engine
+        .orders()
+        .voidShipment(order, engine.orders().details(order).orElseThrow().shipments().get(0).id())
+        .orElseThrow();
     assertThat(isMarked()).isFalse();
   }
 
   @Test
   void orderPaidFromBalanceIsClosedWhenAllUnitsAreReleased() {
     engine.orders().pay(order).orElseThrow();
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
     assertThat(isMarked()).isTrue();
   }
 

@@ -1,9 +1,11 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.InsufficientBalance;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
@@ -54,7 +56,11 @@ public abstract class CollectionContract extends AbstractInvoiceContract {
   private void returnAsCredit(long units) {
     engine.orders().ship(order).orElseThrow();
     var returned = List.of(ReturnedItem.toStock(mug, units));
-    engine.orders().asStoreCredit().refundItems(order, returned).orElseThrow();
+    engine
+        .orders()
+        .asStoreCredit()
+        .grantRefund(order, NewRefund.empty().items(returned), newKey())
+        .orElseThrow();
   }
 
   private List<OrderId> listed() {
@@ -71,7 +77,7 @@ public abstract class CollectionContract extends AbstractInvoiceContract {
     OrderAccount account = account();
     assertThat(history()).doesNotContain(OrderHistoryType.UNEXPLAINED);
     return "sales %s, refunds %s, recovered %s, net %s"
-        .formatted(account.sales(), account.refunds(), account.recovered(), account.net());
+        .formatted(account.sales(), account.refunds(), account.recovered(), account.revenue());
   }
 
   @Tag("storage")
@@ -106,7 +112,7 @@ public abstract class CollectionContract extends AbstractInvoiceContract {
     collect(300);
     assertThat(history()).contains(OrderHistoryType.WRITTEN_OFF);
     assertThat(totals().orders()).isZero();
-    assertThat(totals().net().total()).isEqualTo(Money.ZERO);
+    assertThat(totals().revenue().total()).isEqualTo(Money.ZERO);
   }
 
   @Test
@@ -237,7 +243,7 @@ public abstract class CollectionContract extends AbstractInvoiceContract {
     reversed("dp", 350);
     assertThat(payments().collect(order, "k").orElseThrow().toPay()).isEqualTo(Money.ZERO);
     assertThat(balance(ada)).isEqualTo(3_950);
-    assertThat(account().net()).isEqualTo(Money.of(1_000));
+    assertThat(account().revenue()).isEqualTo(Money.of(1_000));
   }
 
   @Tag("storage")

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -270,7 +271,11 @@ public abstract class CommitContract extends StoreContract {
     receive(engine, order, "card", 10);
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     List<ReturnedItem> returned = List.of(ReturnedItem.discarded(option, 1));
-    engine.orders().withReason("broken").refundItems(order, returned).orElseThrow();
+    engine
+        .orders()
+        .withReason("broken")
+        .grantRefund(order, NewRefund.empty().items(returned), newKey())
+        .orElseThrow();
     engine
         .payments()
         .record(order, PaymentEvent.reversed("card", "dp", Money.of(12)))

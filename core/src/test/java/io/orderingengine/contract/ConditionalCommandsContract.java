@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -14,9 +15,9 @@ import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderReason;
@@ -57,9 +58,9 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
         .hasMessageContaining("ifVersion");
 
     Orders fresh = engine.orders().ifVersion(paid);
-    Refund refund = fresh.refund(order, Money.of(100), "r").orElseThrow();
-    assertThat(fresh.refund(order, Money.of(100), "r").orElseThrow()).isEqualTo(refund);
-    assertRejected(() -> fresh.refund(order, Money.of(100)), changedSince(paid));
+    Refund refund = fresh.refundGoodwill(order, Money.of(100), "r").orElseThrow();
+    assertThat(fresh.refundGoodwill(order, Money.of(100), "r").orElseThrow()).isEqualTo(refund);
+    assertRejected(() -> fresh.refundGoodwill(order, Money.of(100)), changedSince(paid));
   }
 
   @Test
@@ -86,7 +87,7 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
   void onlyOneConcurrentRefundSucceedsForSameOrderVersion() {
     Orders shown = engine.orders().ifVersion(engine.orders().pay(order).orElseThrow().version());
     List<Outcome<Refund>> outcomes =
-        ConcurrentCallers.run(8, i -> shown.refund(order, Money.of(10)));
+        ConcurrentCallers.run(8, i -> shown.refundGoodwill(order, Money.of(10)));
     reopen();
     assertThat(outcomes).filteredOn(Outcome::isAccepted).hasSize(1);
     assertThat(StoreInvariants.rows(store.queries(), Table.REFUNDS)).hasSize(1);
@@ -103,7 +104,9 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
     byKim.ship(order).orElseThrow(); // already shipped, so no second reason is stored
     assertThat(byKim.cancel(order).isAccepted()).isFalse();
     refund(1); // creates version 5, without a reason
-    byKim.refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    byKim
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
     byKim.returnCoupon(order).orElseThrow();
     OrderId other = engine.orders().withReason("fraud").cancel(place(0)).orElseThrow().id();
     reopen();
@@ -153,7 +156,10 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
     IssuedCouponId mine = engine.coupons().issue(coupon, ada).orElseThrow().id();
     order = engine.orders().checkout(cart(ada, mug, 1).coupon(mine)).orElseThrow().id();
     engine.orders().ship(order).orElseThrow();
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+        .orElseThrow();
     engine.orders().returnCoupon(order).orElseThrow();
     engine.coupons().rename(coupon, "Winter").orElseThrow();
     engine.coupons().changeEnd(coupon, START.plusSeconds(60)).orElseThrow();
@@ -161,19 +167,16 @@ public abstract class ConditionalCommandsContract extends AbstractLedgerContract
     engine.catalog().limitPerCustomer(List.of(mug), 9).orElseThrow();
     List<OrderingEvent> events = Collections.synchronizedList(new ArrayList<>());
     assertThat(TestMaintenance.deliverEvents(engine, Delivery.to(events::add))).isPositive();
+    assertThat(events).map(OrderingEvent::subtype).containsOnlyNulls();
     assertThat(events)
-        .filteredOn(
-            event ->
-                event.subtype() != null
-                    || event.type() == EventType.ORDER_REFUNDED
-                    || event.type() == EventType.COUPON_EXTENDED)
-        .extracting(OrderingEvent::type, OrderingEvent::subtype)
-        .containsExactlyInAnyOrder(
-            tuple(EventType.ORDER_REFUNDED, null),
-            tuple(EventType.ORDER_REFUNDED, EventSubtype.COUPON_RETURNED),
-            tuple(EventType.COUPON_EXTENDED, null),
-            tuple(EventType.COUPON_EXTENDED, EventSubtype.COUPON_RENAMED),
-            tuple(EventType.COUPON_EXTENDED, EventSubtype.COUPON_END_CHANGED),
-            tuple(EventType.STOCK_ADJUSTED, EventSubtype.LIMIT_CHANGED));
+        .map(OrderingEvent::type)
+        .doesNotContain(EventType.STOCK_ADJUSTED)
+        .containsOnlyOnce(
+            EventType.ORDER_REFUNDED,
+            EventType.ORDER_COUPON_RETURNED,
+            EventType.COUPON_EXTENDED,
+            EventType.COUPON_RENAMED,
+            EventType.COUPON_END_CHANGED,
+            EventType.PURCHASE_LIMIT_CHANGED);
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static io.orderingengine.order.OrderStatus.PAID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +13,7 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -101,7 +103,12 @@ public abstract class CopiedRowsContract extends StoreContract {
     List<ReturnedItem> two =
         List.of(ReturnedItem.discarded(red, 1).keep(Money.of(15)), ReturnedItem.toStock(red, 1));
 
-    assertThat(engine.orders().refundItems(order, two).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(two), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(10));
   }
 
@@ -110,10 +117,20 @@ public abstract class CopiedRowsContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     Order order = orderWithThreeItemsOf(red);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(red, 1));
-    assertThat(engine.orders().refundItems(order.id(), one).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order.id(), NewRefund.empty().items(one), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(10));
     List<ReturnedItem> two = List.of(ReturnedItem.toStock(red, 1), ReturnedItem.discarded(red, 1));
-    assertThat(engine.orders().refundItems(order.id(), two).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order.id(), NewRefund.empty().items(two), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(20));
     assertThat(engine.orders().find(order.id()).orElseThrow().items())
         .extracting(OrderItem::refunded)

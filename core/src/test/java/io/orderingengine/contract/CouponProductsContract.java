@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.NewProduct;
@@ -16,6 +17,7 @@ import io.orderingengine.coupon.CouponProducts;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Quote;
@@ -76,7 +78,8 @@ public abstract class CouponProductsContract extends StoreContract {
     assertThat(
             engine
                 .orders()
-                .refundItems(order.id(), List.of(ReturnedItem.toStock(socks, 1)))
+                .grantRefund(
+                    order.id(), NewRefund.empty().item(ReturnedItem.toStock(socks, 1)), newKey())
                 .orElseThrow()
                 .amount())
         .isEqualTo(Money.of(500));

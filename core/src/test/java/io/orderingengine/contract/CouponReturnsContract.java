@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
@@ -10,6 +11,7 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotReturned;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -53,7 +55,7 @@ public abstract class CouponReturnsContract extends StoreContract {
 
   private void refund(OrderId order, long units) {
     List<ReturnedItem> items = List.of(ReturnedItem.toStock(red, units));
-    engine.orders().refundItems(order, items).orElseThrow();
+    engine.orders().grantRefund(order, NewRefund.empty().items(items), newKey()).orElseThrow();
   }
 
   /** Creates an order with the coupon, ships it, and refunds all its units. */

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -7,6 +8,7 @@ import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.InsufficientBalance;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
@@ -37,7 +39,11 @@ public abstract class CreditToCardContract extends AbstractInvoiceContract {
     received("c", 1_000);
     engine.balances().withdraw(ada, Money.of(5_000)).orElseThrow();
     var one = List.of(ReturnedItem.toStock(mug, 1));
-    engine.orders().asStoreCredit().refundItems(order, one).orElseThrow();
+    engine
+        .orders()
+        .asStoreCredit()
+        .grantRefund(order, NewRefund.empty().items(one), newKey())
+        .orElseThrow();
   }
 
   private Outcome<Order> toCard(String key) {
@@ -143,7 +149,7 @@ public abstract class CreditToCardContract extends AbstractInvoiceContract {
   void creditOfEachPaymentGoesToThatPayment() {
     received("duplicate", 700);
     engine.payments().settleAsStoreCredit(pending().get(0).id(), "settle").orElseThrow();
-    engine.orders().asStoreCredit().refund(order, Money.of(100)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(100)).orElseThrow();
 
     toCard("k").orElseThrow();
     assertThat(pendingRefunds()).containsExactlyInAnyOrder("c 500", "c 100", "duplicate 700");
@@ -203,7 +209,7 @@ public abstract class CreditToCardContract extends AbstractInvoiceContract {
 
   @Test
   void partsSpanSeveralCreditsAndEndWithTheLast() {
-    engine.orders().asStoreCredit().refund(order, Money.of(100)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(100)).orElseThrow();
     engine.balances().topUp(ada, Money.of(1_000)).orElseThrow();
 
     toCard(530, "first").orElseThrow();
@@ -253,13 +259,13 @@ public abstract class CreditToCardContract extends AbstractInvoiceContract {
   private void assertSettledRefundCountsUnderTheBalance() {
     assertThat(pending().get(0).reason()).isEqualTo(RepaymentReason.REFUND);
     engine.payments().settleAsStoreCredit(pending().get(0).id(), "settle").orElseThrow();
-    assertThat(totals().net()).isEqualTo(new Amounts(Money.of(-1_000), Money.of(1_000)));
+    assertThat(totals().revenue()).isEqualTo(new Amounts(Money.of(-1_000), Money.of(1_000)));
   }
 
   @Tag("storage")
   @Test
   void statementHasOneLineForEachRefundOfCredit() {
-    engine.orders().asStoreCredit().refund(order, Money.of(200)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(200)).orElseThrow();
     toCard(100, "part of one credit").orElseThrow();
     toCard(550, "two credits").orElseThrow();
     engine.payments().settleAsStoreCredit(pending().get(0).id(), "settle").orElseThrow();

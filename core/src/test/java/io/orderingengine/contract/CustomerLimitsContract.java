@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -12,6 +13,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.exception.InvalidArgumentException;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
@@ -61,7 +63,10 @@ public abstract class CustomerLimitsContract extends StoreContract {
     UserId ada = user(1_000);
     ProductOptionId red = limited(3);
     Order paid = engine.orders().checkout(cart(ada, red, 3)).orElseThrow();
-    engine.orders().refundItems(paid.id(), List.of(ReturnedItem.discarded(red, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(paid.id(), NewRefund.empty().item(ReturnedItem.discarded(red, 1)), newKey())
+        .orElseThrow();
     assertLeft(ada, red, 1);
     engine.orders().cancel(paid.id()).orElseThrow();
     assertLeft(ada, red, 3);
@@ -128,7 +133,10 @@ public abstract class CustomerLimitsContract extends StoreContract {
     Order both = engine.orders().checkout(cart(ada, small, 1).item(large, 1)).orElseThrow();
     assertLeft(ada, small, 0);
     assertLeft(ada, large, 0);
-    engine.orders().refundItems(both.id(), List.of(ReturnedItem.toStock(large, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(both.id(), NewRefund.empty().item(ReturnedItem.toStock(large, 1)), newKey())
+        .orElseThrow();
     assertLeft(ada, small, 1);
     assertRejected(
         () -> engine.orders().checkout(cart(ada, large, 1).item(small, 1)),

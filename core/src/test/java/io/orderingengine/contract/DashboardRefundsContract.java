@@ -1,7 +1,9 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
@@ -96,7 +98,10 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
   @ValueSource(booleans = {false, true})
   void returnThatWasRefundedAndChargedBackIsDueUntilGranted(boolean isRefundReportedLate) {
     received("c", 1_000);
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+        .orElseThrow();
     if (!isRefundReportedLate) {
       dashboardRefund(300);
     }
@@ -119,11 +124,16 @@ public abstract class DashboardRefundsContract extends AbstractLedgerContract {
     assertThat(dashboardRefund(300).toPay()).isEqualTo(Money.ZERO);
     List<ReturnedItem> oneMug = List.of(ReturnedItem.toStock(mug, 1));
 
-    Refund refund = engine.orders().refundItems(order, oneMug, "return").orElseThrow();
+    Refund refund =
+        engine.orders().grantRefund(order, NewRefund.empty().items(oneMug), "return").orElseThrow();
 
     assertThat(pendingRefunds()).containsExactly("c 200");
     assertThat(refund.alreadyReturned()).isEqualTo(Money.of(300));
-    assertThat(engine.orders().refundItems(order, oneMug, "return").orElseThrow())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(oneMug), "return")
+                .orElseThrow())
         .isEqualTo(refund);
     assertThat(refund(300).alreadyReturned()).isEqualTo(Money.ZERO);
     assertThat(pendingRefunds()).containsExactly("c 200", "c 300");

@@ -1,6 +1,8 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
@@ -9,13 +11,14 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.Exchange;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderLine;
 import io.orderingengine.order.OrderReason;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
@@ -51,7 +54,7 @@ public abstract class DetailsContract extends AbstractLedgerContract {
 
   @Test
   @Tag("storage")
-  void detailsEqualTheSingleQueries() {
+  void detailsHaveEveryPartOfTheOrder() {
     Orders orders = engine.orders();
     ProductOptionId book = option(1_070, 5);
     order = placeTaxed(book);
@@ -59,22 +62,18 @@ public abstract class DetailsContract extends AbstractLedgerContract {
     orders.exchange(order, ReturnedItem.toStock(mug, 1), option(9, 5), "swap").orElseThrow();
     orders
         .withReason("torn")
-        .refundItems(order, List.of(ReturnedItem.toStock(book, 1)))
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(book, 1)), newKey())
         .orElseThrow();
     refund(119);
 
     OrderDetails details = details();
 
-    OrderTax tax = orders.taxes(List.of(order)).get(order);
     assertThat(details.order()).isEqualTo(current());
     assertThat(details.metadata()).isEqualTo(Map.of("city", "Leeds"));
-    assertThat(details.shipments()).hasSize(1).isEqualTo(orders.shipments(order));
+    assertThat(details.shipments()).hasSize(1);
     assertThat(details.exchanges()).map(Exchange::quantity).containsExactly(1L);
     assertThat(details.reasons()).map(OrderReason::text).containsExactly("torn");
-    assertThat(details.tax()).isEqualTo(tax.order());
-    assertThat(details.creditNotes())
-        .map(CreditNote::tax)
-        .containsExactlyElementsOf(tax.refunds().values());
+    assertThat(details.tax().gross()).isEqualTo(current().paymentAmount());
     assertThat(details.creditNotes())
         .map(note -> note.tax().tax().amount())
         .containsExactly(70L, 19L);
@@ -155,7 +154,10 @@ public abstract class DetailsContract extends AbstractLedgerContract {
             i ->
                 engine
                     .orders()
-                    .refundItems(order, List.of(ReturnedItem.toStock(mug, 1).neverShipped()))
+                    .grantRefund(
+                        order,
+                        NewRefund.empty().item(ReturnedItem.toStock(mug, 1).neverShipped()),
+                        newKey())
                     .orElseThrow(),
             i -> engine.orders().ship(order, NewShipment.of(mug, 1), "parcel " + i).orElseThrow(),
             i -> record(PaymentEvent.refunded("c", "re_" + i, Money.of(100))));
@@ -194,5 +196,32 @@ public abstract class DetailsContract extends AbstractLedgerContract {
           .isEqualTo(note.tax().gross());
     }
     assertThat(details.shipments()).hasSize((int) order.items().get(0).shipped());
+  }
+
+  @Test
+  void lineTellsHowManyUnitsRemain() {
+    order = placeTaxed(option(1_070, 5));
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+        .orElseThrow();
+    assertThat(details().lines())
+        .map(OrderLine::quantity, OrderLine::remainingQuantity)
+        .containsExactly(tuple(12L, 11L), tuple(1L, 1L));
+
+    cancel();
+    assertThat(details().lines()).map(OrderLine::remainingQuantity).containsOnly(0L);
+  }
+
+  @Test
+  void refundedAmountIncludesTheCancellationOfAPaidOrder() {
+    OrderId unpaid = place(0);
+    received("c", 1_000);
+    refund(100);
+    assertThat(current().refundedAmount()).isEqualTo(Money.of(100));
+
+    assertThat(cancel().refundedAmount()).isEqualTo(Money.of(1_000));
+    assertThat(current().refundedAmount()).isEqualTo(Money.of(1_000));
+    assertThat(engine.orders().cancel(unpaid).orElseThrow().refundedAmount()).isEqualTo(Money.ZERO);
   }
 }

@@ -331,7 +331,8 @@ public abstract class ErasureContract extends AbstractTopUpContract {
     var erased = new UserErased(ada);
 
     assertRejected(() -> engine.balances().transfer(bob, ada, Money.of(100), "gift"), erased);
-    assertRejected(() -> engine.orders().asStoreCredit().refund(order, Money.of(300)), erased);
+    assertRejected(
+        () -> engine.orders().asStoreCredit().refundGoodwill(order, Money.of(300)), erased);
     refund(300);
     assertRejected(() -> engine.payments().settleAsStoreCredit(pending().get(0).id(), "k"), erased);
     assertThat(sendRefunds()).isOne();
@@ -340,7 +341,7 @@ public abstract class ErasureContract extends AbstractTopUpContract {
   @Test
   void storeCreditOfAnErasedUserCanGoBackToTheCardInParts() {
     shipPaidByCard();
-    engine.orders().asStoreCredit().refund(order, Money.of(300)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(300)).orElseThrow();
     engine.balances().withdraw(ada, Money.of(300)).orElseThrow();
     erase().orElseThrow();
     engine.balances().topUp(ada, Money.of(300)).orElseThrow();

@@ -1,7 +1,9 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
@@ -15,11 +17,14 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.WaitingEvents;
+import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -95,7 +100,7 @@ public abstract class EventsContract extends StoreContract {
         received.stream().filter(each -> each.version() > 0).findFirst().orElseThrow();
     assertThat(event.orderId()).isEqualTo(order);
     assertThat(event.userId()).isEqualTo(ada);
-    assertThat(event.amount()).isEqualTo(20);
+    assertThat(event.amount()).isEqualTo(Money.of(20));
     assertThat(event.createdAt()).isEqualTo(START);
   }
 
@@ -107,7 +112,10 @@ public abstract class EventsContract extends StoreContract {
     for (int i = 0; i < 40; i++) {
       OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
       engine.orders().ship(order).orElseThrow();
-      engine.orders().refundItems(order, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+      engine
+          .orders()
+          .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(red, 1)), newKey())
+          .orElseThrow();
     }
     assertThat(deliver()).isEqualTo(3 + 40 * 3);
     received.stream()
@@ -351,5 +359,29 @@ public abstract class EventsContract extends StoreContract {
     assertThatThrownBy(() -> startDelivery(engine, Delivery.to(received::add)))
         .isInstanceOf(IllegalStateException.class);
     assertThatThrownBy(this::deliver).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void eachFigureOfAnEventHasOneMeaning() {
+    ProductOptionId mug = option(10, 5);
+    OrderId order = engine.orders().place(cart(user(0), mug, 2)).orElseThrow().id();
+    receive(engine, order, "c", 15);
+    engine.orders().acceptUnpaid(order).orElseThrow();
+    long parcel = engine.orders().ship(order, NewShipment.of(mug, 1), "parcel").orElseThrow().id();
+    deliver();
+
+    assertThat(received)
+        .map(
+            OrderingEvent::type,
+            OrderingEvent::amount,
+            OrderingEvent::amountDue,
+            OrderingEvent::units,
+            OrderingEvent::shipmentId)
+        .contains(
+            tuple(EventType.PRODUCT_ADDED, null, null, null, null),
+            tuple(EventType.OPTION_ADDED, null, null, 5L, null),
+            tuple(EventType.ORDER_PLACED, Money.of(20), null, null, null),
+            tuple(EventType.ORDER_MONEY_CHANGED, null, Money.of(5), null, null),
+            tuple(EventType.ORDER_PARTLY_SHIPPED, null, null, null, parcel));
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.CustomerLimitReached;
@@ -9,6 +10,7 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Exchange;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotExchangeable;
 import io.orderingengine.order.Order;
@@ -66,7 +68,12 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
   }
 
   private long giveBack(ReturnedItem item) {
-    return engine.orders().refundItems(order, List.of(item)).orElseThrow().amount().amount();
+    return engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(item), newKey())
+        .orElseThrow()
+        .amount()
+        .amount();
   }
 
   @ParameterizedTest
@@ -100,7 +107,7 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
 
     ship();
     received("c", 800);
-    assertThat(engine.orders().shipments(order)).hasSize(isShipped ? 2 : 1);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).hasSize(isShipped ? 2 : 1);
     assertThat(giveBack(large)).isEqualTo(800);
     assertThat(pendingRefunds()).containsExactly("c 800");
     assertThat(current().state()).isEqualTo(OrderState.REFUNDED);
@@ -289,7 +296,12 @@ public abstract class ExchangesContract extends AbstractInvoiceContract {
     exchange(medium, large);
     ReturnedItem one = ReturnedItem.toStock(large, 1);
     var both = List.of(one.keep(Money.of(9_999)), one);
-    assertThat(engine.orders().refundItems(order, both).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(both), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(1_500));
   }
 }

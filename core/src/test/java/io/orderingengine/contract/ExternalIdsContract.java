@@ -17,7 +17,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.ForwardingStore;
-import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.ProductRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.StoreGuardException;
@@ -30,25 +29,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests changed external ids. Reported as skipped for a store that cannot replace keys. */
+/** Tests changed external ids. */
 public abstract class ExternalIdsContract extends StoreContract {
   private static final int CALLERS = 8;
-
-  @BeforeEach
-  void requireSupport() {
-    skipUnlessSupported(store);
-  }
-
-  static void skipUnlessSupported(OrderingStore store) {
-    Assumptions.assumeTrue(store.canReplaceKeys(), "the store does not implement canReplaceKeys");
-  }
 
   @ParameterizedTest
   @EnumSource
@@ -109,14 +97,12 @@ public abstract class ExternalIdsContract extends StoreContract {
 
   @ParameterizedTest
   @EnumSource
-  void wrapperThatHasNotOptedInIsRefused(ExternalIdOwner owner) {
+  void emptyWrapperChangesAnId(ExternalIdOwner owner) {
     long id = owner.add(engine, "a").orElseThrow();
     try (OrderingEngine wrapped = engine(new ForwardingStore(fixture.open()) {}, clock)) {
-      assertThatThrownBy(() -> owner.change(wrapped, id, "b").orElseThrow())
-          .isInstanceOf(UnsupportedOperationException.class)
-          .hasMessageContaining("canReplaceKeys");
+      owner.change(wrapped, id, "b").orElseThrow();
     }
-    assertThat(owner.find(engine, "a")).contains(id);
+    assertThat(owner.find(engine, "b")).contains(id);
   }
 
   @ParameterizedTest

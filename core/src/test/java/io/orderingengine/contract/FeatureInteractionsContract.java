@@ -1,11 +1,13 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.CouponNotChangeable;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -51,7 +53,10 @@ public abstract class FeatureInteractionsContract extends AbstractLedgerContract
     received("c", 500);
     engine.orders().ship(order).orElseThrow();
     assertRejected(() -> engine.orders().returnUnpaid(order), new SeveralShipments(order, 2));
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+        .orElseThrow();
     assertThat(current().state()).isEqualTo(OrderState.SHIPPED);
     assertThat(pending()).isEmpty();
     assertThat(stock(mug)).isEqualTo(9_999);
@@ -70,7 +75,10 @@ public abstract class FeatureInteractionsContract extends AbstractLedgerContract
     assertThat(engine.reports().openWork().refundedUnshippedOrders()).isEqualTo(3);
     engine.orders().cancel(byCard).orElseThrow();
     engine.orders().ship(withPoints).orElseThrow();
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
     assertThat(engine.reports().refundedUnshippedOrders(PAGE).items()).isEmpty();
   }
 
@@ -138,14 +146,14 @@ public abstract class FeatureInteractionsContract extends AbstractLedgerContract
     refund(1); // the suite allows versions without an event only beside a provider refund
     Orders orders = engine.orders();
     orders.ship(order).orElseThrow();
-    var shipment = orders.shipments(order).get(0);
+    var shipment = orders.details(order).orElseThrow().shipments().get(0);
     clock.advance(Duration.ofMinutes(1));
     var level = engine.catalog().setStockOnHand(mug, 12, START).orElseThrow();
     for (String reference : Arrays.asList("1Z 'a'", "1Z 송장", null)) {
       Order changed = orders.changeShipmentReference(order, shipment.id(), reference).orElseThrow();
       assertThat(orders.changeShipmentReference(order, shipment.id(), reference).orElseThrow())
           .isEqualTo(changed);
-      assertThat(orders.shipments(order))
+      assertThat(orders.details(order).orElseThrow().shipments())
           .containsExactly(
               new Shipment(
                   shipment.id(), order, shipment.items(), reference, shipment.createdAt(), null));

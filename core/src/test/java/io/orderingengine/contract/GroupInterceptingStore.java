@@ -153,11 +153,6 @@ final class GroupInterceptingStore extends ForwardingStore {
   }
 
   @Override
-  public boolean canReplaceKeys() {
-    return store().canReplaceKeys();
-  }
-
-  @Override
   public void commit(Changes changes) {
     runAction(Step.COMMIT);
     if (changes.updates(Table.BALANCES).stream().anyMatch(this::isHeld)) {

@@ -10,17 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests changes of external ids that share a commit with other commands. */
 @Tag("storage")
 public abstract class GroupedExternalIdsContract extends GroupContract {
-  @BeforeEach
-  void requireSupport() {
-    ExternalIdsContract.skipUnlessSupported(store);
-  }
 
   private Supplier<Outcome<?>> change(long id, String sku) {
     return () -> OPTION.change(harness.engine(), id, sku);

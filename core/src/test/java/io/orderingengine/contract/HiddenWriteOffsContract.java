@@ -25,7 +25,6 @@ public abstract class HiddenWriteOffsContract extends AbstractInvoiceContract {
     return List.of(
         own.history(order),
         own.account(order).orElseThrow(),
-        own.refunds(order),
         own.details(order).toString().replaceAll("(version|modifiedAt)=[^,]*", ""),
         lists);
   }
@@ -68,7 +67,10 @@ public abstract class HiddenWriteOffsContract extends AbstractInvoiceContract {
     accept(cart(ada, mug, 1));
     shipOne("parcel");
     assertWriteOffIsHidden(500);
-    engine.orders().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();
+    engine
+        .orders()
+        .voidShipment(order, engine.orders().details(order).orElseThrow().shipments().get(0).id())
+        .orElseThrow();
 
     assertThat(engine.orders().forUser(ada).history(order))
         .noneMatch(entry -> entry.type() == OrderHistoryType.WRITTEN_OFF);

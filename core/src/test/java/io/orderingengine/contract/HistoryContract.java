@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.MaintenanceSettings;
@@ -9,6 +10,7 @@ import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -106,7 +108,7 @@ public abstract class HistoryContract extends StoreContract {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     orders()
         .withReason("dented")
-        .refundItems(order, List.of(ReturnedItem.toStock(mug, 1)))
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
         .orElseThrow();
     orders().cancel(order).orElseThrow();
 
@@ -136,10 +138,10 @@ public abstract class HistoryContract extends StoreContract {
         orders().ship(order, NewShipment.of(mug, 1).reference("T1"), "1").orElseThrow();
     orders().withReason("typo").voidShipment(order, first.id()).orElseThrow();
     orders().ship(order).orElseThrow();
-    orders().refund(order, Money.of(5)).orElseThrow();
+    orders().refundGoodwill(order, Money.of(5)).orElseThrow();
     orders()
         .withReason("ticket 7")
-        .refundItems(order, List.of(ReturnedItem.toStock(mug, 4)))
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 4)), newKey())
         .orElseThrow();
     orders().returnCoupon(order).orElseThrow();
 
@@ -202,7 +204,7 @@ public abstract class HistoryContract extends StoreContract {
   void entriesForSentAndFailedRefundsHaveZeroNetAmount() {
     place(cart(ada, mug, 4), 1);
     record(PaymentEvent.received("card", Money.of(100)));
-    orders().refund(order, Money.of(30)).orElseThrow();
+    orders().refundGoodwill(order, Money.of(30)).orElseThrow();
     MaintenanceSettings.of(engine.maintenance()).refundHandler(provider);
     engine.maintenance().runOnce(MaintenanceTask.REFUNDS).orElseThrow();
     String id = engine.payments().history(order).get(1).event().id();
@@ -242,7 +244,9 @@ public abstract class HistoryContract extends StoreContract {
     place(cart(ada, mug, 4).fromBalance(Money.of(50)), minutes);
     orders().payFromBalance(order, Money.of(40)).orElseThrow();
     orders().acceptUnpaid(order).orElseThrow();
-    orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 3))).orElseThrow();
+    orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 3)), newKey())
+        .orElseThrow();
 
     assertThat(history())
         .endsWith(
@@ -269,7 +273,7 @@ public abstract class HistoryContract extends StoreContract {
     order = engine.orders().checkout(cart(ada, mug, 4)).orElseThrow().id();
     var interleaving = new InterleavingStore(store);
     interleaving.beforeNextQuery(
-        Table.REFUNDS, () -> orders().refund(order, Money.of(5)).orElseThrow());
+        Table.REFUNDS, () -> orders().refundGoodwill(order, Money.of(5)).orElseThrow());
 
     assertThat(engine(interleaving, clock).orders().history(order))
         .hasSize(3)

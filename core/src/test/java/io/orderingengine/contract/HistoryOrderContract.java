@@ -71,7 +71,7 @@ public abstract class HistoryOrderContract extends StoreContract {
   @Test
   void balanceCreditIsAttributedToRefundEntryWhenRefundIsSentImmediately() {
     receive(engine, order, "card", 60);
-    engine.orders().refund(order, Money.of(70)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(70)).orElseThrow();
     sendRefunds();
 
     assertThat(history()).endsWith("REFUNDED 70 -10/-60", "REFUND_SENT 60 0/0");
@@ -125,7 +125,9 @@ public abstract class HistoryOrderContract extends StoreContract {
   void acceptedShippedAndVoidedEntriesAreListedInCallOrder() {
     behind().acceptUnpaid(order).orElseThrow();
     behind().ship(order).orElseThrow();
-    behind().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();
+    behind()
+        .voidShipment(order, engine.orders().details(order).orElseThrow().shipments().get(0).id())
+        .orElseThrow();
 
     assertThat(history()).endsWith("ACCEPTED 0 0/0", "SHIPPED 0 0/0", "SHIPMENT_VOIDED 0 0/0");
   }
@@ -167,7 +169,7 @@ public abstract class HistoryOrderContract extends StoreContract {
     receive(engine, order, "card", 70); // the suite allows a version without event beside a refund
     engine.orders().ship(order).orElseThrow();
     clock.advance(Duration.ofMinutes(1));
-    long parcel = engine.orders().shipments(order).get(0).id();
+    long parcel = engine.orders().details(order).orElseThrow().shipments().get(0).id();
     engine.orders().withReason("typo").changeShipmentReference(order, parcel, "1Z").orElseThrow();
 
     assertThat(engine.orders().history(order))
@@ -249,7 +251,7 @@ public abstract class HistoryOrderContract extends StoreContract {
     order = engine.orders().place(unpaidCart()).orElseThrow().id();
     receive(engine, order, "card", 1_000);
     Order shipped = engine.orders().ship(order).orElseThrow();
-    engine.orders().refund(order, Money.of(100)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(100)).orElseThrow();
 
     assertThat(List.of(shipped.payment().paidAt(), shipped.shippedAt()))
         .containsOnly(clock.instant());

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -17,6 +18,7 @@ import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -227,9 +229,15 @@ public abstract class IncomingStockContract extends StoreContract {
     assertThat(waiting(second)).isEmpty();
 
     OrderId third = buy(2);
-    engine.orders().refundItems(third, List.of(ReturnedItem.discarded(lp, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(third, NewRefund.empty().item(ReturnedItem.discarded(lp, 1)), newKey())
+        .orElseThrow();
     assertLevel(3, 4, 3, 0);
-    engine.orders().refundItems(second, List.of(ReturnedItem.discarded(lp, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(second, NewRefund.empty().item(ReturnedItem.discarded(lp, 2)), newKey())
+        .orElseThrow();
     assertLevel(1, 4, 3, 0);
     assertThat(waiting(second, third)).containsOnly(third);
   }

@@ -51,7 +51,7 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
     received("c", 980 - points);
     nextDay();
     writeOff();
-    assertThat(totalsOfDay(1).net().total()).isEqualTo(Money.of(980));
+    assertThat(totalsOfDay(1).revenue().total()).isEqualTo(Money.of(980));
     nextDay();
     received("c", 985 - points);
     nextDay();
@@ -65,7 +65,7 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
         .extracting(day -> day.sales().balance().amount())
         .containsExactly(0L, points, 0L, 0L);
     assertThat(days).extracting(Totals::orders).containsExactly(0L, 1L, 0L, 0L);
-    assertThat(days).allMatch(day -> day.net().equals(day.sales()));
+    assertThat(days).allMatch(day -> day.revenue().equals(day.sales()));
   }
 
   @Test
@@ -150,7 +150,7 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
     reversed("dp", 550);
     writeOff();
     assertThat(totals().sales().total()).isEqualTo(Money.of(10));
-    assertThat(totals().net().total()).isEqualTo(Money.of(-40));
+    assertThat(totals().revenue().total()).isEqualTo(Money.of(-40));
   }
 
   @ParameterizedTest
@@ -289,7 +289,7 @@ public abstract class InvoiceEndsContract extends AbstractInvoiceContract {
     assertThat(engine.orders().waive(order, "k").orElseThrow()).isEqualTo(waiver);
     assertThat(current().state())
         .isEqualTo(isShipped ? OrderState.SHIPPED : OrderState.AWAITING_SHIPMENT);
-    assertThat(totals().net().total()).isEqualTo(Money.of(paid));
+    assertThat(totals().revenue().total()).isEqualTo(Money.of(paid));
     assertThat(pending()).isEmpty();
     assertRejected(() -> engine.orders().waive(order, "again"), new NotWaivable(order, Money.ZERO));
     assertRejected(() -> engine.orders().waive(order, FEE, "k"), new KeyReused("k"));

@@ -96,7 +96,10 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
     nextDay();
     shipOne("first");
     nextDay();
-    engine.orders().voidShipment(order, engine.orders().shipments(order).get(0).id()).orElseThrow();
+    engine
+        .orders()
+        .voidShipment(order, engine.orders().details(order).orElseThrow().shipments().get(0).id())
+        .orElseThrow();
     engine.orders().ship(order).orElseThrow();
     nextDay();
     received("c", 900);
@@ -132,7 +135,8 @@ public abstract class InvoicesContract extends AbstractInvoiceContract {
           shipOne("early");
           engine
               .orders()
-              .voidShipment(order, engine.orders().shipments(order).get(0).id())
+              .voidShipment(
+                  order, engine.orders().details(order).orElseThrow().shipments().get(0).id())
               .orElseThrow();
         });
     clock.advance(Duration.ofDays(7));

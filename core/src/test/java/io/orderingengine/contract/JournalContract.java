@@ -11,6 +11,7 @@ import io.orderingengine.order.TaxRates;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.JournalLine;
+import io.orderingengine.report.OrderPayments;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Table;
@@ -38,7 +39,7 @@ public abstract class JournalContract extends AbstractInvoiceContract {
         .filter(line -> line.userId().equals(ada));
   }
 
-  /** Returns each line as "type providers manual topUps = balances held netSales tax". */
+  /** Returns each line as "type providers manual topUps = balances held revenue tax". */
   private List<String> lines(int day) {
     return journal(day)
         .map(
@@ -51,7 +52,7 @@ public abstract class JournalContract extends AbstractInvoiceContract {
                         line.topUps(),
                         line.balances(),
                         line.heldByOrders(),
-                        line.netSales(),
+                        line.revenue(),
                         line.tax()))
         .toList();
   }
@@ -181,14 +182,13 @@ public abstract class JournalContract extends AbstractInvoiceContract {
     nextDay();
     received("c", 1_000);
 
-    assertThat(engine.reports().paymentEvents(List.of(order)).get(order))
+    assertThat(engine.reports().paymentEvents(FIRST, FIRST.plusDays(2), ZoneOffset.UTC))
+        .flatMap(OrderPayments::events)
         .map(each -> each.event().amount().amount(), RecordedPaymentEvent::recordedAt)
         .containsExactly(tuple(400L, first), tuple(600L, clock.instant()));
-    assertThat(
-            engine
-                .reports()
-                .ordersWithPaymentEvents(FIRST.plusDays(1), FIRST.plusDays(1), ZoneOffset.UTC))
-        .contains(order);
+    assertThat(engine.reports().paymentEvents(FIRST.plusDays(1), FIRST.plusDays(1), ZoneOffset.UTC))
+        .map(each -> each.order().id(), each -> each.events().size())
+        .containsExactly(tuple(order, 1));
     assertThat(lines(1)).containsExactly("PAYMENT 400 0 0 = 0 400 0 0");
     assertThat(lines(2)).containsExactly("PAYMENT 600 0 0 = 0 -400 1000 0");
   }
@@ -207,7 +207,7 @@ public abstract class JournalContract extends AbstractInvoiceContract {
     received("second", 1_000);
 
     OrderAccount account = engine.orders().account(order).orElseThrow();
-    assertThat(List.of(account.sales(), account.net())).containsOnly(Money.ZERO);
+    assertThat(List.of(account.sales(), account.revenue())).containsOnly(Money.ZERO);
     assertThat(totalsOfDay(1).orders()).isZero();
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -8,6 +9,7 @@ import io.orderingengine.contract.support.ColumnValues;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.contract.support.TestPayments;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderNotFound;
@@ -77,7 +79,10 @@ public abstract class LedgerContract extends AbstractLedgerContract {
     reversed("dp", 1_000);
     reinstated("dp", 1_000);
     reversed("dp SECOND_CHARGEBACK", 1_000);
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
     assertThat(pendingRefunds()).isEmpty();
     assertThat(amountDue()).isZero();
   }
@@ -176,9 +181,9 @@ public abstract class LedgerContract extends AbstractLedgerContract {
     try (OrderingEngine second = anotherEngine().build()) {
       received("c", 1_000);
       engine.payments().record(late, PaymentEvent.received("part", Money.of(400))).orElseThrow();
-      Refund refund = second.orders().refund(order, Money.of(100), "refund").orElseThrow();
+      Refund refund = second.orders().refundGoodwill(order, Money.of(100), "refund").orElseThrow();
       Order cancelled = second.orders().cancel(order, "cancel").orElseThrow();
-      assertThat(second.orders().refund(order, Money.of(100), "refund").orElseThrow())
+      assertThat(second.orders().refundGoodwill(order, Money.of(100), "refund").orElseThrow())
           .isEqualTo(refund);
       assertThat(second.orders().cancel(order, "cancel").orElseThrow()).isEqualTo(cancelled);
       OrderQuery query = OrderQuery.all().inState(OrderState.CANCELLED);

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -12,6 +13,7 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -82,7 +84,8 @@ public abstract class MissingUnitsContract extends StoreContract {
   private void refund(OrderId order, long units) {
     engine
         .orders()
-        .refundItems(order, List.of(ReturnedItem.toStock(lp, units)), "key-" + ++keys)
+        .grantRefund(
+            order, NewRefund.empty().item(ReturnedItem.toStock(lp, units)), "key-" + ++keys)
         .orElseThrow();
   }
 
@@ -263,8 +266,12 @@ public abstract class MissingUnitsContract extends StoreContract {
         });
     Orders orders = engine(watched, clock).orders();
 
-    orders.refundItems(first, List.of(ReturnedItem.discarded(lp, 1))).orElseThrow();
-    orders.refundItems(first, List.of(ReturnedItem.toStock(lp, 1))).orElseThrow();
+    orders
+        .grantRefund(first, NewRefund.empty().item(ReturnedItem.discarded(lp, 1)), newKey())
+        .orElseThrow();
+    orders
+        .grantRefund(first, NewRefund.empty().item(ReturnedItem.toStock(lp, 1)), newKey())
+        .orElseThrow();
 
     assertLevel(0, 0, 0, 2);
   }

@@ -75,11 +75,11 @@ public abstract class MoneyFromOutsideContract extends AbstractLedgerContract {
   }
 
   @Test
-  void partialPaymentIsRefundedWhenOrderIsPaidFromBalance() {
+  void payDebitsOnlyWhatAPartialPaymentHasLeft() {
     received("a", 600);
-    engine.orders().pay(order).orElseThrow();
-    assertThat(pendingRefunds()).containsExactly("a 600");
-    assertThat(balance(ada)).isEqualTo(4_000);
+    assertThat(engine.orders().pay(order).orElseThrow().status()).isEqualTo(OrderStatus.PAID);
+    assertThat(pendingRefunds()).isEmpty();
+    assertThat(balance(ada)).isEqualTo(4_600);
     cancel();
     assertThat(pendingRefunds()).containsExactly("a 600");
     assertThat(balance(ada)).isEqualTo(5_000);

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -178,7 +180,12 @@ public abstract class OrderMoneyContract extends StoreContract {
     Order order = engine.orders().checkout(cart).orElseThrow();
     assertAmounts(order, 4_000, 1_000, 3_000);
     assertThat(balance(ada)).isEqualTo(7_000);
-    assertThat(engine.orders().refundItems(order.id(), all(order)).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order.id(), NewRefund.empty().items(all(order)), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.ZERO);
     Order back = engine.orders().cancel(order.id()).orElseThrow();
     assertThat(back.payment().status()).isEqualTo(PaymentStatus.REFUNDED);
@@ -200,17 +207,18 @@ public abstract class OrderMoneyContract extends StoreContract {
     Refund sock =
         engine
             .orders()
-            .refundItems(order.id(), List.of(ReturnedItem.toStock(socks, 1)))
+            .grantRefund(
+                order.id(), NewRefund.empty().item(ReturnedItem.toStock(socks, 1)), newKey())
             .orElseThrow();
     assertThat(sock.amount()).isEqualTo(Money.of(500 - 50 + 36));
     assertThat(owed(order.id())).containsExactly("REFUND charge-1 486");
     List<ReturnedItem> rest =
         List.of(ReturnedItem.toStock(shoes, 1), ReturnedItem.toStock(socks, 1));
-    engine.orders().refundItems(order.id(), rest).orElseThrow();
+    engine.orders().grantRefund(order.id(), NewRefund.empty().items(rest), newKey()).orElseThrow();
     Order returned = engine.orders().find(order.id()).orElseThrow();
     assertThat(returned.refundedAmount()).isEqualTo(order.paymentAmount().minus(Money.of(3_000)));
     assertThat(returned.payment().status()).isEqualTo(PaymentStatus.PARTLY_REFUNDED);
-    engine.orders().refund(order.id(), Money.of(3_000)).orElseThrow();
+    engine.orders().refundGoodwill(order.id(), Money.of(3_000)).orElseThrow();
     reopen();
     assertThat(engine.orders().find(order.id()).orElseThrow().payment().status())
         .isEqualTo(PaymentStatus.REFUNDED);
@@ -219,18 +227,22 @@ public abstract class OrderMoneyContract extends StoreContract {
   @Test
   void itemRefundIsReducedByEarlierGoodwillRefund() {
     Order order = engine.orders().checkout(Checkout.by(ada).item(socks, 4)).orElseThrow();
-    Refund sorry = engine.orders().refund(order.id(), Money.of(700), "sorry").orElseThrow();
-    assertThat(engine.orders().refund(order.id(), Money.of(700), "sorry").orElseThrow())
+    Refund sorry = engine.orders().refundGoodwill(order.id(), Money.of(700), "sorry").orElseThrow();
+    assertThat(engine.orders().refundGoodwill(order.id(), Money.of(700), "sorry").orElseThrow())
         .isEqualTo(sorry);
     assertThat(sorry.toBalance()).isEqualTo(Money.of(700));
     assertThat(balance(ada)).isEqualTo(8_700);
-    assertThat(engine.orders().refund(order.id(), Money.of(1_301)).rejection())
+    assertThat(engine.orders().refundGoodwill(order.id(), Money.of(1_301)).rejection())
         .contains(new TooMuchRefunded(order.id(), Money.of(1_301), Money.of(1_300)));
-    Refund units = engine.orders().refundItems(order.id(), all(order)).orElseThrow();
+    Refund units =
+        engine
+            .orders()
+            .grantRefund(order.id(), NewRefund.empty().items(all(order)), newKey())
+            .orElseThrow();
     assertThat(units.amount()).as("what is left").isEqualTo(Money.of(1_300));
     assertThat(balance(ada)).isEqualTo(10_000);
     OrderId unpaid = engine.orders().place(cart()).orElseThrow().id();
-    assertThat(engine.orders().refund(unpaid, Money.of(1)).rejection())
+    assertThat(engine.orders().refundGoodwill(unpaid, Money.of(1)).rejection())
         .contains(new NotRefundable(unpaid, OrderStatus.PLACED));
   }
 
@@ -241,7 +253,7 @@ public abstract class OrderMoneyContract extends StoreContract {
     assertThat(balance(ada)).isEqualTo(5_000);
     Order paid = receive(engine, order.id(), CARD, 18_412);
     assertThat(paid.toPay()).isEqualTo(Money.ZERO);
-    Refund most = engine.orders().refund(order.id(), Money.of(20_000)).orElseThrow();
+    Refund most = engine.orders().refundGoodwill(order.id(), Money.of(20_000)).orElseThrow();
     assertThat(owed(order.id())).as("first to the card").containsExactly("REFUND charge-1 18412");
     assertThat(most.toBalance()).isEqualTo(Money.of(1_588));
     assertThat(balance(ada)).isEqualTo(6_588);
@@ -270,7 +282,11 @@ public abstract class OrderMoneyContract extends StoreContract {
     Order order = engine.orders().place(cart).orElseThrow();
     engine.orders().pay(order.id()).orElseThrow();
     assertThat(balance(ada)).isEqualTo(8_000);
-    Refund refund = engine.orders().refundItems(order.id(), all(order)).orElseThrow();
+    Refund refund =
+        engine
+            .orders()
+            .grantRefund(order.id(), NewRefund.empty().items(all(order)), newKey())
+            .orElseThrow();
     assertThat(refund.toBalance()).isEqualTo(Money.of(2_000));
     assertThat(balance(ada)).isEqualTo(10_000);
     Order whole = engine.orders().place(cart.fromBalance(Money.of(9_000))).orElseThrow();
@@ -282,8 +298,13 @@ public abstract class OrderMoneyContract extends StoreContract {
   void refundsOfMaximumAmountDoNotOverflow() {
     ProductOptionId ship = option(Long.MAX_VALUE, 1);
     Order order = paidByCard(Checkout.by(ada).item(ship, 1));
-    engine.orders().refund(order.id(), Money.of(Long.MAX_VALUE)).orElseThrow();
-    assertThat(engine.orders().refundItems(order.id(), all(order)).orElseThrow().amount())
+    engine.orders().refundGoodwill(order.id(), Money.of(Long.MAX_VALUE)).orElseThrow();
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order.id(), NewRefund.empty().items(all(order)), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.ZERO);
     assertThat(engine.orders().find(order.id()).orElseThrow().refundedAmount())
         .isEqualTo(order.paymentAmount());
@@ -309,7 +330,7 @@ public abstract class OrderMoneyContract extends StoreContract {
   void repeatedCommandsAndEventsDoNotDuplicatePendingRefunds() {
     OrderId order = paidByCard(cart()).id();
     for (int i = 0; i < 2; i++) {
-      engine.orders().refund(order, Money.of(412), "sorry").orElseThrow();
+      engine.orders().refundGoodwill(order, Money.of(412), "sorry").orElseThrow();
       engine.orders().cancel(order, "cancel").orElseThrow();
       receive(engine, order, "twice", 23_412);
     }

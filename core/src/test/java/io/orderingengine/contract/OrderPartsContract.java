@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -66,8 +67,8 @@ public abstract class OrderPartsContract extends StoreContract {
       String key = name + (each == engine);
       orders.ship(sold, NewShipment.of(mug, 2), "parcel " + key).orElseThrow();
       orders.exchange(sold, returned, cup, "swap " + key).orElseThrow();
-      orders.refundItems(sold, List.of(returned)).orElseThrow();
-      orders.asStoreCredit().refund(sold, Money.of(10)).orElseThrow();
+      orders.grantRefund(sold, NewRefund.empty().item(returned), newKey()).orElseThrow();
+      orders.asStoreCredit().refundGoodwill(sold, Money.of(10)).orElseThrow();
     }
     engine.orders().grantRefund(sold, NewRefund.empty().remainingFee(), name).orElseThrow();
 

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -9,6 +10,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -109,7 +111,7 @@ public abstract class OrderQueryContract extends StoreContract {
 
   private void takeBack(OrderId id, long units) {
     var item = ReturnedItem.toStock(find(id).items().get(0).optionId(), units);
-    engine.orders().refundItems(id, List.of(item)).orElseThrow();
+    engine.orders().grantRefund(id, NewRefund.empty().item(item), newKey()).orElseThrow();
   }
 
   private void chargeBack(OrderId id) {
@@ -138,7 +140,7 @@ public abstract class OrderQueryContract extends StoreContract {
     takeBack(paid(OrderState.REFUNDED), 2);
     takeBack(ship(paid(OrderState.REFUNDED)), 2);
     OrderId gift = paid(OrderState.REFUNDED);
-    engine.orders().refund(gift, find(gift).paymentAmount()).orElseThrow();
+    engine.orders().refundGoodwill(gift, find(gift).paymentAmount()).orElseThrow();
     engine.orders().cancel(place(OrderState.CANCELLED)).orElseThrow();
     engine.orders().cancel(paid(OrderState.CANCELLED)).orElseThrow();
     engine.orders().returnUnpaid(ship(accepted(OrderState.CANCELLED))).orElseThrow();

@@ -1,8 +1,10 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
@@ -15,7 +17,6 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests orders that are paid through a payment provider instead of from the balance. */
@@ -77,7 +78,10 @@ public abstract class OutsidePaymentsContract extends StoreContract {
     OrderId order = placed(ada, red, 3);
     receive(engine, order, CARD, 30);
     Refund refund =
-        engine.orders().refundItems(order, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+        engine
+            .orders()
+            .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(red, 1)), newKey())
+            .orElseThrow();
     assertThat(refund.amount()).isEqualTo(Money.of(10));
     assertThat(refund.reference()).isEqualTo(CARD);
     Order cancelled = engine.orders().cancel(order).orElseThrow();

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -146,7 +148,12 @@ public abstract class OvertakenContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(red, 1));
-    interleaving.beforeNextCommit(() -> engine.orders().refundItems(order, one).orElseThrow());
+    interleaving.beforeNextCommit(
+        () ->
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(one), newKey())
+                .orElseThrow());
     slow.orders().cancel(order).orElseThrow();
     assertOneGuardFailure();
     assertThat(balance(ada)).isEqualTo(100);
@@ -159,8 +166,13 @@ public abstract class OvertakenContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
     List<ReturnedItem> one = List.of(ReturnedItem.discarded(red, 1));
-    interleaving.beforeNextCommit(() -> engine.orders().refundItems(order, one).orElseThrow());
-    assertThat(slow.orders().refundItems(order, one))
+    interleaving.beforeNextCommit(
+        () ->
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(one), newKey())
+                .orElseThrow());
+    assertThat(slow.orders().grantRefund(order, NewRefund.empty().items(one), newKey()))
         .isEqualTo(Outcome.rejected(new TooManyReturned(order, red, 1, 0)));
     assertOneGuardFailure();
     assertThat(balance(ada)).isEqualTo(100);

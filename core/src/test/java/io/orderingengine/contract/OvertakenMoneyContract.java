@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -7,6 +8,7 @@ import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
@@ -75,13 +77,13 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   }
 
   @Test
-  void partialPaymentIsRefundedWhenRacingWithBalancePayment() {
+  void partialPaymentCountsWhenRacingWithBalancePayment() {
     interleaving.beforeNextCommit(() -> pay("a", 600));
     Order paid = slow.orders().forUser(ada).pay(order, "k").orElseThrow();
     assertThat(paid.status()).isEqualTo(OrderStatus.PAID);
-    assertThat(due()).containsExactly("a 600");
+    assertThat(due()).isEmpty();
     assertThat(slow.orders().forUser(ada).pay(order, "k").orElseThrow()).isEqualTo(paid);
-    assertThat(balance(ada)).isEqualTo(4_000);
+    assertThat(balance(ada)).isEqualTo(4_600);
   }
 
   @Test
@@ -129,7 +131,9 @@ public abstract class OvertakenMoneyContract extends StoreContract {
   void secondPaymentIsRefundedInFullDespiteConcurrentReturn() {
     pay("c", 1_000);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(shoes, 1));
-    interleaving.beforeNextCommit(() -> fast.orders().refundItems(order, one).orElseThrow());
+    interleaving.beforeNextCommit(
+        () ->
+            fast.orders().grantRefund(order, NewRefund.empty().items(one), newKey()).orElseThrow());
     Order after = receive(slow, order, "d", 1_000);
     assertThat(after.refundedAmount()).isEqualTo(Money.of(500));
     assertThat(due()).containsExactlyInAnyOrder("c 500", "d 1000");

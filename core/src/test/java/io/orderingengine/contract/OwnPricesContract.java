@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -7,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.ReturnedItem;
@@ -62,7 +64,12 @@ public abstract class OwnPricesContract extends AbstractInvoiceContract {
     engine.orders().exchange(order, ReturnedItem.toStock(mug, 1), cup, "k").orElseThrow();
 
     List<ReturnedItem> returned = List.of(ReturnedItem.toStock(cup, 1));
-    assertThat(engine.orders().refundItems(order, returned).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(returned), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(1_500));
   }
 

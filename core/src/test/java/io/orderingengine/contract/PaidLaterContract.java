@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntry;
@@ -10,6 +11,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -223,11 +225,11 @@ public abstract class PaidLaterContract extends StoreContract {
   void fullyRefundedOrderNoLongerAwaitsShipping() {
     UserId ada = user(100);
     OrderId order = engine.orders().checkout(cart(ada, option(10, 5), 2)).orElseThrow().id();
-    engine.orders().refund(order, Money.of(19)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(19)).orElseThrow();
     assertThat(find(order).state())
         .as("after a part went back")
         .isEqualTo(OrderState.AWAITING_SHIPMENT);
-    engine.orders().refund(order, Money.of(1)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(1)).orElseThrow();
     assertThat(find(order).state())
         .as("after all went back")
         .isNotEqualTo(OrderState.AWAITING_SHIPMENT);
@@ -243,7 +245,7 @@ public abstract class PaidLaterContract extends StoreContract {
     assertThat(refund(order, one.keep(Money.of(3)))).isEqualTo(7);
     assertThat(refund(order, one)).as("the next unit").isEqualTo(10);
     assertThat(refund(order, one.keep(Money.of(11)))).as("more than it cost").isZero();
-    assertThat(engine.orders().refund(order, Money.of(5)).orElseThrow().amount())
+    assertThat(engine.orders().refundGoodwill(order, Money.of(5)).orElseThrow().amount())
         .as("a part of what was kept")
         .isEqualTo(Money.of(5));
     assertThat(refund(order, one)).as("the last unit").isEqualTo(10);
@@ -256,7 +258,12 @@ public abstract class PaidLaterContract extends StoreContract {
   }
 
   private long refund(OrderId order, ReturnedItem item) {
-    return engine.orders().refundItems(order, List.of(item)).orElseThrow().amount().amount();
+    return engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(item), newKey())
+        .orElseThrow()
+        .amount()
+        .amount();
   }
 
   /**
@@ -269,11 +276,11 @@ public abstract class PaidLaterContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(50, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 2)).orElseThrow().id();
-    engine.orders().refund(order, Money.of(20)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(20)).orElseThrow();
     assertThat(refund(order, ReturnedItem.toStock(red, 1).keep(Money.of(5)))).isEqualTo(45);
     assertThat(refund(order, ReturnedItem.toStock(red, 1))).isEqualTo(30);
     assertThat(find(order).refundedAmount()).isEqualTo(Money.of(95));
-    assertThat(engine.orders().refund(order, Money.of(5)).orElseThrow().amount())
+    assertThat(engine.orders().refundGoodwill(order, Money.of(5)).orElseThrow().amount())
         .isEqualTo(Money.of(5));
     assertThat(balance(ada)).isEqualTo(100);
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -13,6 +14,7 @@ import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.AmbiguousReturn;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -74,7 +76,7 @@ public abstract class ParcelsContract extends StoreContract {
   }
 
   private Outcome<Refund> refund(ReturnedItem... items) {
-    return engine.orders().refundItems(order, List.of(items));
+    return engine.orders().grantRefund(order, NewRefund.empty().items(List.of(items)), newKey());
   }
 
   private void count(long units) {
@@ -132,7 +134,7 @@ public abstract class ParcelsContract extends StoreContract {
 
     assertThat(shipped.state()).isEqualTo(OrderState.SHIPPED);
     assertThat(shipped.shippedAt()).isEqualTo(then);
-    assertThat(engine.orders().shipments(order))
+    assertThat(engine.orders().details(order).orElseThrow().shipments())
         .startsWith(first)
         .extracting(Shipment::items, Shipment::reference)
         .containsExactly(
@@ -151,7 +153,7 @@ public abstract class ParcelsContract extends StoreContract {
             6, i -> engine.orders().ship(order, NewShipment.of(mug, 1), "k" + i).isAccepted());
 
     assertThat(accepted).filteredOn(each -> each).hasSize(4);
-    assertThat(engine.orders().shipments(order)).hasSize(4);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).hasSize(4);
     assertThat(current().state()).isEqualTo(OrderState.SHIPPED);
   }
 
@@ -159,13 +161,13 @@ public abstract class ParcelsContract extends StoreContract {
   void orderAwaitsShipmentAgainAfterShipmentIsVoided() {
     count(5);
     engine.orders().ship(order).orElseThrow();
-    Shipment mistake = engine.orders().shipments(order).get(0);
+    Shipment mistake = engine.orders().details(order).orElseThrow().shipments().get(0);
 
     Order voided = engine.orders().voidShipment(order, mistake.id()).orElseThrow();
 
     assertThat(voided.state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
     assertThat(engine.orders().voidShipment(order, mistake.id()).orElseThrow()).isEqualTo(voided);
-    assertThat(engine.orders().shipments(order))
+    assertThat(engine.orders().details(order).orElseThrow().shipments())
         .extracting(Shipment::id, Shipment::voidedAt)
         .containsExactly(tuple(mistake.id(), START.plusNanos(1_000)));
     assertLevel(5, 4, 1);
@@ -223,7 +225,7 @@ public abstract class ParcelsContract extends StoreContract {
     refund(ReturnedItem.discarded(mug, 3).neverShipped()).orElseThrow();
 
     assertThat(current().state()).isEqualTo(OrderState.SHIPPED);
-    assertThat(engine.orders().shipments(order)).containsExactly(only);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).containsExactly(only);
     assertThat(eventsAfterCheckout())
         .containsExactly(
             EventType.ORDER_PARTLY_SHIPPED, EventType.ORDER_REFUNDED, EventType.ORDER_SHIPPED);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.TestMaintenance;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
@@ -106,8 +107,8 @@ public abstract class PaymentCorrectionContract extends StoreContract {
                 totals.orders(),
                 totals.sales().total().amount(),
                 totals.chargebacks().amount(),
-                totals.net().total().amount()))
-        .as("orders, sales, chargebacks and net sales of day %s", day)
+                totals.revenue().total().amount()))
+        .as("orders, sales, chargebacks and revenue of day %s", day)
         .containsExactly(orders, sales, chargebacks, sales - chargebacks);
   }
 
@@ -185,7 +186,7 @@ public abstract class PaymentCorrectionContract extends StoreContract {
     receive(engine, id, "manual-cash", 2_800);
     engine.payments().correctPayment(id, "manual-cash", Money.ZERO).orElseThrow();
 
-    assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(9)).items())
+    assertThat(TestReads.openInvoices(engine, PageRequest.oldestFirst(9)).items())
         .map(Order::id)
         .containsExactly(id);
     assertThat(engine.orders().returnUnpaid(id).orElseThrow().state())

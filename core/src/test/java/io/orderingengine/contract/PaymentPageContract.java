@@ -64,7 +64,7 @@ public abstract class PaymentPageContract extends AbstractInvoiceContract {
     assertThat(isUsable(coupon)).isFalse();
     assertThat(history()).endsWith(OrderHistoryType.COUPON_CHANGED, OrderHistoryType.PAID);
     assertThat(events()).endsWith(EventType.ORDER_MONEY_CHANGED, EventType.ORDER_PAID);
-    assertThat(totals().net().total()).isEqualTo(Money.of(price));
+    assertThat(totals().revenue().total()).isEqualTo(Money.of(price));
     assertThat(engine.orders().forUser(ada).payWithCoupon(order, coupon, "k").wasReplayed())
         .isTrue();
     IssuedCouponId other = issued(ada, 1);

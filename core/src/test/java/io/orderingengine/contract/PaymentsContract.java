@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntry;
@@ -13,6 +14,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotPayable;
 import io.orderingengine.order.Order;
@@ -100,11 +102,17 @@ public abstract class PaymentsContract extends StoreContract {
     Order paid = engine.orders().pay(order.id()).orElseThrow();
 
     assertThat(paid.state()).as("a paid order").isEqualTo(OrderState.AWAITING_SHIPMENT);
-    engine.orders().refundItems(order.id(), List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order.id(), NewRefund.empty().item(ReturnedItem.toStock(red, 1)), newKey())
+        .orElseThrow();
     assertThat(find(order).state())
         .as("a partly returned order")
         .isEqualTo(OrderState.AWAITING_SHIPMENT);
-    engine.orders().refundItems(order.id(), List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order.id(), NewRefund.empty().item(ReturnedItem.toStock(red, 1)), newKey())
+        .orElseThrow();
     assertThat(find(order).state()).as("a returned order").isEqualTo(OrderState.REFUNDED);
     engine.orders().cancel(order.id()).orElseThrow();
     Order again = engine.orders().place(cart(ada, red, 2), "cart").orElseThrow();

@@ -17,18 +17,13 @@ import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
-import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.ProductRow;
-import io.orderingengine.spi.ProductSearchRows;
-import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -285,41 +280,13 @@ public abstract class ProductQueryContract extends StoreContract {
     assertThat(all.containing("a\0b\uD83E🦉").words()).containsExactly("a", "b", "🦉");
   }
 
-  private void assertHighestPriceFirst(Catalog catalog) {
+  @Test
+  void highestPriceSortsByTheShownPrice() {
     Product cheap = add(NewProduct.named("Cup").option(size("S")).option("L", Money.of(9), 1));
     Product expensive = add(NewProduct.named("Pot", Money.of(5), 1));
     Product medium = add(NewProduct.named("Mug", Money.of(3), 1));
-    assertThat(catalog.search(ProductQuery.all().sortedBy(ProductSort.HIGHEST_PRICE)).products())
+    assertThat(catalog().search(ProductQuery.all().sortedBy(ProductSort.HIGHEST_PRICE)).products())
         .containsExactly(expensive, medium, cheap);
-  }
-
-  @Test
-  void highestPriceSortsByTheShownPrice() {
-    assertHighestPriceFirst(catalog());
-  }
-
-  @Test
-  void searchProductsIsNotAskedForHighestPrice() {
-    InvocationHandler alwaysNewest =
-        (proxy, method, arguments) ->
-            method.getName().equals("searchProducts")
-                ? new ProductSearchRows(store.queries().products(new Keyset(true, null, 20)), 3)
-                : method.invoke(store.queries(), arguments);
-    OrderingStore ignoringSort =
-        new ForwardingStore(store) {
-          @Override
-          public StoreQueries queries() {
-            Class<?>[] types = {StoreQueries.class};
-            return (StoreQueries)
-                Proxy.newProxyInstance(types[0].getClassLoader(), types, alwaysNewest);
-          }
-
-          @Override
-          public void close() {}
-        };
-    try (OrderingEngine other = engine(ignoringSort, clock)) {
-      assertHighestPriceFirst(other.catalog());
-    }
   }
 
   @Test

@@ -13,7 +13,6 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.QuoteLine;
@@ -33,7 +32,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -247,9 +245,10 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
   }
 
   private void assertSameTax(Checkout cart, Quote quote, Order order) {
-    assertThat(engine.orders().taxes(List.of(order.id())).get(order.id()))
+    assertThat(quote.tax() == null).isEqualTo(cart.taxRates() == null);
+    assertThat(engine.orders().details(order.id()).orElseThrow().tax())
         .as("the tax of %s", cart)
-        .isEqualTo(cart.taxRates() == null ? null : new OrderTax(quote.tax(cart), Map.of()));
+        .isEqualTo(quote.tax());
   }
 
   private static TaxRates randomRates(Random random, List<ProductOptionId> options) {

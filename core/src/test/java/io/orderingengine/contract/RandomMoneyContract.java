@@ -1,10 +1,12 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
@@ -65,14 +67,14 @@ public abstract class RandomMoneyContract extends StoreContract {
   private static long[] step(OrderingEngine shop, Order order, Random random) {
     if (random.nextInt(STEPS) == 0) {
       Optional<Refund> refund =
-          value(shop.orders().refund(order.id(), money(random, 3_000).plus(Money.of(1))));
+          value(shop.orders().refundGoodwill(order.id(), money(random, 3_000).plus(Money.of(1))));
       return refund.map(RandomMoneyContract::split).orElseGet(() -> new long[2]);
     }
     OrderItem item = order.items().get(random.nextInt(order.items().size()));
     ReturnedItem units =
         ReturnedItem.toStock(item.optionId(), 1 + random.nextInt((int) item.quantity()))
             .keep(money(random, 300));
-    return value(shop.orders().refundItems(order.id(), List.of(units)))
+    return value(shop.orders().grantRefund(order.id(), NewRefund.empty().item(units), newKey()))
         .map(RandomMoneyContract::split)
         .orElseGet(() -> new long[2]);
   }

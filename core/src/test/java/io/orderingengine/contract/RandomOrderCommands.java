@@ -1,11 +1,13 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.WarehouseOrderModel.Line;
 import io.orderingengine.contract.WarehouseOrderModel.Parcel;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
@@ -105,7 +107,7 @@ final class RandomOrderCommands {
 
   private Parcel shipRest(Map<Line, Long> units, boolean isMistake) {
     orders.ship(order.id).orElseThrow();
-    long id = orders.shipments(order.id).get(order.parcels.size()).id();
+    long id = orders.details(order.id).orElseThrow().shipments().get(order.parcels.size()).id();
     return new Parcel(id, units, null, now, isMistake);
   }
 
@@ -163,7 +165,7 @@ final class RandomOrderCommands {
       item = isFromCustomer ? item.fromCustomer() : item.neverShipped();
     }
     log.accept((isFromCustomer ? "return " : "refund ") + item);
-    orders.refundItems(order.id, List.of(item)).orElseThrow();
+    orders.grantRefund(order.id, NewRefund.empty().item(item), newKey()).orElseThrow();
     refunded(line, item, isFromCustomer);
   }
 

@@ -1,12 +1,15 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CouponNotChangeable;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotShippable;
@@ -93,7 +96,7 @@ public abstract class RecordedFactsContract extends AbstractInvoiceContract {
     assertThat(reinstated("dp", 600).state()).isEqualTo(OrderState.SHIPPED);
     assertThat(pending()).isEmpty();
     assertThat(balance(ada)).isEqualTo(4_600);
-    assertThat(totals().net().total()).isEqualTo(Money.of(1_000));
+    assertThat(totals().revenue().total()).isEqualTo(Money.of(1_000));
   }
 
   @Test
@@ -120,7 +123,7 @@ public abstract class RecordedFactsContract extends AbstractInvoiceContract {
     Order writtenOff = engine.payments().writeOff(order).orElseThrow();
     assertThat(writtenOff.state()).isEqualTo(OrderState.SHIPPED_UNPAID);
     assertThat(invoices()).isEmpty();
-    assertThat(totals().net().total()).isEqualTo(Money.of(200));
+    assertThat(totals().revenue().total()).isEqualTo(Money.of(200));
     assertThat(events()).doesNotContain(EventType.ORDER_PAID);
     List<Row> rows = rows();
     engine.payments().writeOff(order).orElseThrow();
@@ -160,7 +163,7 @@ public abstract class RecordedFactsContract extends AbstractInvoiceContract {
         engine.payments().writeOff(order).orElseThrow();
       }
     }
-    assertThat(ids(engine.reports().unpaidInvoices(PageRequest.oldestFirst(2)))).isEqualTo(pursued);
+    assertThat(ids(TestReads.openInvoices(engine, PageRequest.oldestFirst(2)))).isEqualTo(pursued);
   }
 
   @Test
@@ -212,7 +215,7 @@ public abstract class RecordedFactsContract extends AbstractInvoiceContract {
     shipOne("first");
     shipOne("second");
     var back = List.of(ReturnedItem.toStock(mug, 2).fromCustomer());
-    engine.orders().refundItems(order, back).orElseThrow();
+    engine.orders().grantRefund(order, NewRefund.empty().items(back), newKey()).orElseThrow();
     assertThat(current().status()).isEqualTo(OrderStatus.PAID);
     takeBackOne();
     refund(300);
@@ -220,7 +223,7 @@ public abstract class RecordedFactsContract extends AbstractInvoiceContract {
     assertThat(inState(OrderState.REFUNDED)).containsExactly(order);
     assertThat(balance(ada)).isEqualTo(5_000);
     assertThat(isUsable(coupon)).isTrue();
-    assertThat(totals().net().total()).isEqualTo(Money.ZERO);
+    assertThat(totals().revenue().total()).isEqualTo(Money.ZERO);
   }
 
   @Test
@@ -264,7 +267,7 @@ public abstract class RecordedFactsContract extends AbstractInvoiceContract {
     assertThat(inState(OrderState.SHIPPED)).containsExactly(order);
     takeBackOne();
     assertThat(inState(OrderState.REFUNDED)).containsExactly(order);
-    assertThat(totals().net().total()).isEqualTo(Money.ZERO);
+    assertThat(totals().revenue().total()).isEqualTo(Money.ZERO);
   }
 
   @Test

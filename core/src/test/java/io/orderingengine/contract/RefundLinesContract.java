@@ -1,14 +1,17 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.report.Charges;
@@ -58,24 +61,27 @@ public abstract class RefundLinesContract extends StoreContract {
   }
 
   private void refund(OrderId order, ProductOptionId option, long units) {
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(option, units))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(option, units)), newKey())
+        .orElseThrow();
   }
 
   private void nextDay() {
     clock.advance(Duration.ofDays(1));
   }
 
-  /** Returns each line's units, price, discount share, charge and withheld amount. */
-  private static List<List<Long>> parts(ItemizedRefund refund) {
-    return refund.lines().stream()
+  /** Returns the units, the amount, the charge and the kept amount of each returned line. */
+  private static List<List<Long>> parts(CreditNote note) {
+    return note.lines().stream()
+        .filter(line -> line.type() == CreditNoteLine.Type.RETURN)
         .map(
             line ->
                 List.of(
                     line.quantity(),
-                    line.price().amount(),
-                    line.discountShare().amount(),
+                    line.amount().amount(),
                     line.charge().amount(),
-                    line.withheld().amount()))
+                    line.kept().amount()))
         .toList();
   }
 
@@ -90,8 +96,8 @@ public abstract class RefundLinesContract extends StoreContract {
       LocalDate day = FIRST.plusDays(i);
       assertThat(engine.reports().charges(day, day, UTC)).containsEntry(day, days[i]);
     }
-    assertThat(engine.reports().charges(List.of(order)))
-        .containsEntry(order, List.of(days).stream().reduce(Charges.ZERO, Charges::plus));
+    assertThat(TestReads.charges(engine, order))
+        .isEqualTo(List.of(days).stream().reduce(Charges.ZERO, Charges::plus));
   }
 
   @Test
@@ -101,45 +107,41 @@ public abstract class RefundLinesContract extends StoreContract {
     nextDay();
     List<ReturnedItem> items =
         List.of(ReturnedItem.toStock(lid, 1).keep(Money.of(30)), ReturnedItem.toStock(mug, 1));
-    Refund refund = engine.orders().refundItems(order, items).orElseThrow();
+    Refund refund =
+        engine.orders().grantRefund(order, NewRefund.empty().items(items), newKey()).orElseThrow();
     nextDay();
     engine.orders().cancel(order).orElseThrow();
     reopen();
 
-    List<ItemizedRefund> all = engine.orders().forUser(ada).refunds(order);
+    List<CreditNote> all = engine.orders().forUser(ada).details(order).orElseThrow().creditNotes();
 
-    assertThat(all).extracting(ItemizedRefund::id).containsExactly(refund.id(), order.value());
-    assertThat(all).extracting(ItemizedRefund::cancellation).containsExactly(false, true);
+    assertThat(all).extracting(CreditNote::id).containsExactly(refund.id(), order.value());
+    assertThat(all).extracting(CreditNote::cancellation).containsExactly(false, true);
     assertThat(all)
-        .extracting(ItemizedRefund::createdAt)
+        .extracting(CreditNote::createdAt)
         .containsExactly(refund.createdAt(), clock.instant());
     assertThat(all)
-        .extracting(ItemizedRefund::amount)
+        .extracting(CreditNote::amount)
         .containsExactly(Money.of(1_583), Money.of(2_227));
-    assertThat(all).extracting(ItemizedRefund::fee).containsExactly(Money.ZERO, Money.of(70));
     assertThat(all)
-        .extracting(ItemizedRefund::unallocated)
+        .extracting(note -> TestReads.sum(note, CreditNoteLine.Type.FEE))
+        .containsExactly(Money.ZERO, Money.of(70));
+    assertThat(all)
+        .extracting(note -> TestReads.sum(note, CreditNoteLine.Type.ADJUSTMENT))
         .containsExactly(Money.ZERO, Money.of(30));
-    assertThat(all.get(0).lines()).extracting(RefundLine::optionId).containsExactly(mug, lid);
     assertThat(parts(all.get(0)))
-        .containsExactly(List.of(1L, 1_000L, 33L, 96L, 0L), List.of(1L, 500L, 0L, 50L, 30L));
-    assertThat(parts(all.get(1))).containsExactly(List.of(2L, 2_000L, 67L, 194L, 0L));
+        .containsExactly(List.of(1L, 1_063L, 96L, 0L), List.of(1L, 520L, 50L, 30L));
+    assertThat(parts(all.get(1))).containsExactly(List.of(2L, 2_127L, 194L, 0L));
     assertDays(order, charges(340, 0, 0), charges(0, 146, 0), charges(0, 194, 30));
   }
 
   @Test
-  void otherUsersAndUnpaidCancellationsHaveNoRefunds() {
-    OrderId order = paid();
-    refund(order, lid, 1);
+  void unpaidCancellationHasNoCreditNote() {
     OrderId unpaid = engine.orders().place(cart).orElseThrow().id();
     engine.orders().cancel(unpaid).orElseThrow();
-    OrderId unknown = OrderId.of(987_654_321);
 
-    assertThat(engine.orders().forUser(user(0)).refunds(order)).isEmpty();
-    assertThat(engine.orders().refunds(unpaid)).isEmpty();
-    assertThat(engine.orders().refunds(unknown)).isEmpty();
-    assertThat(engine.reports().charges(List.of(unpaid, unknown)).values())
-        .containsExactly(Charges.ZERO, Charges.ZERO);
+    assertThat(TestReads.creditNotes(engine, unpaid)).isEmpty();
+    assertThat(TestReads.charges(engine, unpaid)).isEqualTo(Charges.ZERO);
   }
 
   @Test
@@ -154,12 +156,12 @@ public abstract class RefundLinesContract extends StoreContract {
       refund(order, option, 1);
     }
 
-    assertThat(engine.orders().refunds(order))
+    assertThat(TestReads.creditNotes(engine, order))
         .flatExtracting(RefundLinesContract::parts)
         .containsExactly(
-            List.of(1L, 1_000L, 33L, 96L, 0L),
-            List.of(1L, 1_000L, 33L, 96L, 0L),
-            List.of(1L, 1_000L, 34L, 98L, 0L));
+            List.of(1L, 1_063L, 96L, 0L),
+            List.of(1L, 1_063L, 96L, 0L),
+            List.of(1L, 1_064L, 98L, 0L));
   }
 
   @Test
@@ -173,8 +175,8 @@ public abstract class RefundLinesContract extends StoreContract {
     engine.orders().exchange(order, ReturnedItem.toStock(cup, 1), glass, "second").orElseThrow();
     refund(order, glass, 1);
 
-    assertThat(parts(engine.orders().refunds(order).get(0)))
-        .containsExactly(List.of(1L, 500L, 0L, 50L, 0L));
+    assertThat(parts(TestReads.creditNotes(engine, order).get(0)))
+        .containsExactly(List.of(1L, 550L, 50L, 0L));
   }
 
   @Test
@@ -192,17 +194,15 @@ public abstract class RefundLinesContract extends StoreContract {
   void plainRefundIsUnallocatedUntilTheItemsComeBack() {
     OrderId order = paid();
     nextDay();
-    engine.orders().refund(order, Money.of(3_000)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(3_000)).orElseThrow();
     nextDay();
     refund(order, mug, 3);
 
-    List<ItemizedRefund> all = engine.orders().refunds(order);
+    List<CreditNote> all = TestReads.creditNotes(engine, order);
 
+    assertThat(all).extracting(CreditNote::amount).containsExactly(Money.of(3_000), Money.of(810));
     assertThat(all)
-        .extracting(ItemizedRefund::amount)
-        .containsExactly(Money.of(3_000), Money.of(810));
-    assertThat(all)
-        .extracting(ItemizedRefund::unallocated)
+        .extracting(note -> TestReads.sum(note, CreditNoteLine.Type.ADJUSTMENT))
         .containsExactly(Money.of(3_000), Money.of(-2_380));
     assertDays(order, charges(340, 0, 0), charges(0, 0, 3_000), charges(0, 290, -2_380));
   }
@@ -211,7 +211,7 @@ public abstract class RefundLinesContract extends StoreContract {
   @Tag("storage")
   void cancellationOfAFullyRefundedOrderCountsOnItsOwnDay() {
     OrderId order = paid();
-    engine.orders().refund(order, Money.of(3_810)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(3_810)).orElseThrow();
     nextDay();
     engine.orders().cancel(order).orElseThrow();
 
@@ -233,7 +233,7 @@ public abstract class RefundLinesContract extends StoreContract {
         .record(order, PaymentEvent.reinstated("card", "dp", Money.of(1_000)))
         .orElseThrow();
 
-    assertThat(engine.orders().refunds(order)).isEmpty();
+    assertThat(TestReads.creditNotes(engine, order)).isEmpty();
     assertDays(order, charges(340, 0, 0), charges(0, 0, 1_000), charges(0, 0, -1_000));
   }
 
@@ -248,8 +248,8 @@ public abstract class RefundLinesContract extends StoreContract {
     nextDay();
     receive(engine, order, "bank", 3_200);
 
-    assertThat(engine.orders().refunds(order))
-        .extracting(ItemizedRefund::deducted)
+    assertThat(TestReads.creditNotes(engine, order))
+        .extracting(CreditNote::deducted)
         .containsExactly(Money.of(550), Money.of(60));
     assertDays(order, Charges.ZERO, Charges.ZERO, charges(290, 0, 60));
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -89,7 +90,7 @@ public abstract class RefundPartsContract extends AbstractLedgerContract {
   private long takeBack(ProductOptionId option) {
     return engine
         .orders()
-        .refundItems(order, List.of(ReturnedItem.toStock(option, 1)))
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(option, 1)), newKey())
         .orElseThrow()
         .amount()
         .amount();
@@ -259,11 +260,9 @@ public abstract class RefundPartsContract extends AbstractLedgerContract {
     CreditNoteLine line = details().creditNotes().get(1).lines().get(1);
     assertThat(List.of(line.earlierReduction(), line.kept()))
         .containsExactly(Money.of(500), Money.of(1_640));
-    assertThat(engine.orders().refunds(order))
-        .map(refund -> refund.unallocated().amount())
-        .containsExactly(1_000L, -460L);
-    assertThat(engine.orders().taxes(List.of(order)).get(order).refunds().values())
-        .map(tax -> tax.lines().size())
+    assertThat(engine.orders().account(order).orElseThrow().unallocated()).isEqualTo(Money.of(540));
+    assertThat(details().creditNotes())
+        .map(note -> note.tax().lines().size())
         .containsExactly(0, 2);
   }
 
@@ -373,7 +372,9 @@ public abstract class RefundPartsContract extends AbstractLedgerContract {
     engine.orders().pay(order).orElseThrow();
 
     try (OrderingEngine slow = overtakenBy(() -> grant(off(mug, 200)))) {
-      slow.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+      slow.orders()
+          .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+          .orElseThrow();
     }
 
     assertThat(balance(ada)).isEqualTo(4_600);

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntry;
@@ -8,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -42,7 +44,11 @@ public abstract class RefundsContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     IssuedCouponId coupon = issued(ada, 10);
     OrderId order = engine.orders().checkout(cart(ada, red, 3).coupon(coupon)).orElseThrow().id();
-    Refund first = engine.orders().refundItems(order, one(red)).orElseThrow();
+    Refund first =
+        engine
+            .orders()
+            .grantRefund(order, NewRefund.empty().items(one(red)), newKey())
+            .orElseThrow();
     assertThat(first.amount()).isEqualTo(Money.of(7));
     assertThat(first.reference()).isNull();
     assertThat(first.createdAt()).isEqualTo(START);
@@ -60,7 +66,12 @@ public abstract class RefundsContract extends StoreContract {
     assertThat(entry.amount()).isEqualTo(Money.of(7));
 
     List<ReturnedItem> rest = List.of(ReturnedItem.toStock(red, 1), ReturnedItem.discarded(red, 1));
-    assertThat(engine.orders().refundItems(order, rest).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(rest), newKey())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(13));
     Order wholly = find(order);
     assertThat(wholly.payment().status()).isEqualTo(PaymentStatus.REFUNDED);
@@ -79,7 +90,10 @@ public abstract class RefundsContract extends StoreContract {
     IssuedCouponId coupon = issued(ada, 4);
     OrderId order =
         engine.orders().checkout(cart(ada, red, 3).item(blue, 2).coupon(coupon)).orElseThrow().id();
-    engine.orders().refundItems(order, List.of(ReturnedItem.discarded(red, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.discarded(red, 2)), newKey())
+        .orElseThrow();
     Order cancelled = engine.orders().cancel(order).orElseThrow();
     reopen();
     assertThat(find(order)).isEqualTo(cancelled);
@@ -98,21 +112,27 @@ public abstract class RefundsContract extends StoreContract {
     ProductOptionId blue = option(10, 5);
     OrderId unknown = OrderId.of(Long.MAX_VALUE);
     assertRejected(
-        () -> engine.orders().refundItems(unknown, one(red)), new OrderNotFound(unknown));
+        () -> engine.orders().grantRefund(unknown, NewRefund.empty().items(one(red)), newKey()),
+        new OrderNotFound(unknown));
     OrderId placed = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
     assertRejected(
-        () -> engine.orders().refundItems(placed, one(red)),
+        () -> engine.orders().grantRefund(placed, NewRefund.empty().items(one(red)), newKey()),
         new NotRefundable(placed, OrderStatus.PLACED));
     OrderId paid = engine.orders().checkout(cart(ada, red, 2)).orElseThrow().id();
     assertRejected(
-        () -> engine.orders().refundItems(paid, one(blue)), new TooManyReturned(paid, blue, 1, 0));
-    engine.orders().refundItems(paid, one(red)).orElseThrow();
+        () -> engine.orders().grantRefund(paid, NewRefund.empty().items(one(blue)), newKey()),
+        new TooManyReturned(paid, blue, 1, 0));
+    engine.orders().grantRefund(paid, NewRefund.empty().items(one(red)), newKey()).orElseThrow();
     assertRejected(
-        () -> engine.orders().refundItems(paid, List.of(ReturnedItem.discarded(red, 2))),
+        () ->
+            engine
+                .orders()
+                .grantRefund(
+                    paid, NewRefund.empty().item(ReturnedItem.discarded(red, 2)), newKey()),
         new TooManyReturned(paid, red, 2, 1));
     engine.orders().cancel(paid).orElseThrow();
     assertRejected(
-        () -> engine.orders().refundItems(paid, one(red)),
+        () -> engine.orders().grantRefund(paid, NewRefund.empty().items(one(red)), newKey()),
         new NotRefundable(paid, OrderStatus.CANCELLED));
   }
 
@@ -123,7 +143,7 @@ public abstract class RefundsContract extends StoreContract {
     OrderId order = engine.orders().checkout(cart(ada, red, 1)).orElseThrow().id();
     engine.balances().topUp(ada, Money.of(1)).orElseThrow();
     assertRejected(
-        () -> engine.orders().refundItems(order, one(red)),
+        () -> engine.orders().grantRefund(order, NewRefund.empty().items(one(red)), newKey()),
         new AmountOutOfRange("balance", Money.of(10)));
   }
 
@@ -132,13 +152,25 @@ public abstract class RefundsContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 3)).orElseThrow().id();
-    Refund refund = engine.orders().refundItems(order, one(red), "rma-1").orElseThrow();
-    engine.orders().refundItems(order, one(red)).orElseThrow();
+    Refund refund =
+        engine
+            .orders()
+            .grantRefund(order, NewRefund.empty().items(one(red)), "rma-1")
+            .orElseThrow();
+    engine.orders().grantRefund(order, NewRefund.empty().items(one(red)), newKey()).orElseThrow();
     reopen();
-    assertThat(engine.orders().refundItems(order, one(red), "rma-1").orElseThrow())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(order, NewRefund.empty().items(one(red)), "rma-1")
+                .orElseThrow())
         .isEqualTo(refund);
     assertRejected(
-        () -> engine.orders().refundItems(order, List.of(ReturnedItem.discarded(red, 1)), "rma-1"),
+        () ->
+            engine
+                .orders()
+                .grantRefund(
+                    order, NewRefund.empty().item(ReturnedItem.discarded(red, 1)), "rma-1"),
         new KeyReused("rma-1"));
     assertThat(balance(ada)).isEqualTo(90);
   }
@@ -150,7 +182,13 @@ public abstract class RefundsContract extends StoreContract {
     ProductOptionId red = option(10, 5);
     OrderId order = engine.orders().checkout(cart(ada, red, 5)).orElseThrow().id();
     List<Boolean> accepted =
-        ConcurrentCallers.run(10, i -> engine.orders().refundItems(order, one(red)).isAccepted());
+        ConcurrentCallers.run(
+            10,
+            i ->
+                engine
+                    .orders()
+                    .grantRefund(order, NewRefund.empty().items(one(red)), newKey())
+                    .isAccepted());
     assertThat(accepted).filteredOn(yes -> yes).hasSize(5);
     assertThat(balance(ada)).isEqualTo(1_000);
     assertThat(stock(red)).isEqualTo(5);
@@ -167,7 +205,10 @@ public abstract class RefundsContract extends StoreContract {
             i ->
                 i == 5
                     ? engine.orders().cancel(order).isAccepted()
-                    : engine.orders().refundItems(order, one(red)).isAccepted());
+                    : engine
+                        .orders()
+                        .grantRefund(order, NewRefund.empty().items(one(red)), newKey())
+                        .isAccepted());
     assertThat(accepted.get(5)).isTrue();
     assertThat(balance(ada)).isEqualTo(1_000);
     assertThat(stock(red)).isEqualTo(5);

@@ -155,7 +155,7 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   void webhookIsMatchedToOldestRefundDespiteSlowClock() {
     received("c", 1_000);
     try (OrderingEngine other = anotherEngine().build()) {
-      other.orders().refund(order, Money.of(300)).orElseThrow();
+      other.orders().refundGoodwill(order, Money.of(300)).orElseThrow();
     }
     String first = keyOf(pending().get(0));
     clock.advance(Duration.ofSeconds(-2));
@@ -182,7 +182,7 @@ public abstract class RepaymentsContract extends AbstractLedgerContract {
   void eachRefundIsListedOnceUntilItIsPaid() {
     received("c", 1_000);
     for (int attempt = 0; attempt < 2; attempt++) {
-      engine.orders().refund(order, Money.of(412), "sorry").orElseThrow();
+      engine.orders().refundGoodwill(order, Money.of(412), "sorry").orElseThrow();
       engine.orders().cancel(order, "cancel").orElseThrow();
       received("twice", 1_000);
     }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.CustomerLimitReached;
@@ -7,6 +8,7 @@ import io.orderingengine.catalog.NotForSale;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
@@ -44,7 +46,10 @@ public abstract class ReplacementsContract extends AbstractInvoiceContract {
     assertThat(engine.catalog().stockLevel(mug))
         .contains(new StockLevel(mug, 9_998, units, 9_998 - units, 0));
     assertThat(shipRest().items()).containsExactly(new ShipmentItem(mug, units));
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
     assertThat(pendingRefunds()).containsExactly("c 1000");
   }
 
@@ -76,7 +81,7 @@ public abstract class ReplacementsContract extends AbstractInvoiceContract {
     exchange(ReturnedItem.toStock(mug, 1), large).orElseThrow();
     Shipment parcel = shipRest();
     assertThat(parcel.items()).containsExactly(new ShipmentItem(large, 2));
-    assertThat(engine.orders().shipments(order)).containsExactly(parcel);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).containsExactly(parcel);
   }
 
   @Tag("storage")

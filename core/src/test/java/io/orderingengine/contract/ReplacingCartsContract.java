@@ -34,7 +34,6 @@ import io.orderingengine.order.TooManyReplacements;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentEvent;
-import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -343,7 +342,7 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
     assertThat(engine.orders().history(next.id()).get(0).replaces()).contains(order);
     assertThat(balance(ada)).isEqualTo(500);
     assertThat(stock(pot)).isOne();
-    assertThat(totals().net().total()).isEqualTo(Money.of(2_400));
+    assertThat(totals().revenue().total()).isEqualTo(Money.of(2_400));
   }
 
   @Test
@@ -526,7 +525,7 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
     assertThat(links(last, OrderHistoryEntry::replacedBy)).isEmpty();
     assertThat(StoreInvariants.rows(store.queries(), Table.EVENTS))
         .filteredOn(event -> event.type() == EventType.ORDER_CANCELLED)
-        .extracting(event -> OrderId.of(event.subjectId()), EventRow::subtype)
+        .extracting(event -> OrderId.of(event.subjectId()), event -> event.toEvent().subtype())
         .containsExactlyInAnyOrder(
             tuple(first, EventSubtype.REPLACED),
             tuple(order, EventSubtype.REPLACED),

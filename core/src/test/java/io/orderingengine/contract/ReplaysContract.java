@@ -12,6 +12,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -92,9 +93,11 @@ public abstract class ReplaysContract extends StoreContract {
         () -> orders.checkoutAsync(cart, "async").toCompletableFuture().join());
     assertOnlySecondCallIsReplayed(() -> orders.place(cart, "later"));
     assertOnlySecondCallIsReplayed(() -> orders.ifVersion(1).pay(order, "k"));
-    assertOnlySecondCallIsReplayed(() -> orders.refund(order, Money.of(1), "k"));
+    assertOnlySecondCallIsReplayed(() -> orders.refundGoodwill(order, Money.of(1), "k"));
     assertOnlySecondCallIsReplayed(
-        () -> orders.refundItems(order, List.of(ReturnedItem.toStock(mug, 1)), "items"));
+        () ->
+            orders.grantRefund(
+                order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), "items"));
     assertOnlySecondCallIsReplayed(() -> orders.ship(order, NewShipment.ofRest(), "k"));
     assertOnlySecondCallIsReplayed(() -> orders.forUser(ada).pay(own, "own"));
     assertOnlySecondCallIsReplayed(() -> orders.forUser(ada).cancel(own, "own"));

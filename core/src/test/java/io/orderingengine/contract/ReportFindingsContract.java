@@ -1,8 +1,10 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.report.ProductSales;
 import io.orderingengine.report.SalesFigures;
@@ -10,7 +12,6 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,8 @@ public abstract class ReportFindingsContract extends AbstractInvoiceContract {
     accept(Checkout.by(ada).itemAtPrice(mug, 3, PRICE));
     engine
         .orders()
-        .refundItems(order, List.of(ReturnedItem.toStock(mug, 1).keep(PRICE)))
+        .grantRefund(
+            order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1).keep(PRICE)), newKey())
         .orElseThrow();
     clock.advance(Duration.ofDays(1));
     received("c", 1_500);

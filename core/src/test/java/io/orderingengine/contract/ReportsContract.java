@@ -144,14 +144,14 @@ public abstract class ReportsContract extends StoreContract {
     OrderId split = receive(engine, place(30), "split", 70).id();
     OrderId disputed = payByCard("card");
     clock.advance(Duration.ofDays(1));
-    engine.orders().refund(split, Money.of(80)).orElseThrow();
+    engine.orders().refundGoodwill(split, Money.of(80)).orElseThrow();
     chargeBack(disputed, "card");
     clock.advance(Duration.ofDays(1));
     engine.orders().cancel(split).orElseThrow();
     engine.orders().pay(disputed).orElseThrow();
 
     assertThat(days(2, 3))
-        .extracting(Totals::refunds, Totals::chargebacks, Totals::recovered, Totals::net)
+        .extracting(Totals::refunds, Totals::chargebacks, Totals::recovered, Totals::revenue)
         .containsExactly(
             tuple(amounts(10, 70), Money.of(100), Amounts.ZERO, amounts(-10, -170)),
             tuple(amounts(20, 0), Money.ZERO, amounts(100, 0), amounts(80, 0)));
@@ -168,11 +168,11 @@ public abstract class ReportsContract extends StoreContract {
             PaymentEvent.refundFailed("card", "first", Money.of(30)),
             PaymentEvent.refunded("card", "second", Money.of(20)))) {
       clock.advance(Duration.ofDays(1));
-      engine.orders().refund(prepaid, Money.of(10)).orElseThrow();
+      engine.orders().refundGoodwill(prepaid, Money.of(10)).orElseThrow();
       engine.payments().record(card, event).orElseThrow();
     }
 
-    assertThat(days(3, 3)).extracting(Totals::net).containsExactly(amounts(-10, 30));
+    assertThat(days(3, 3)).extracting(Totals::revenue).containsExactly(amounts(-10, 30));
   }
 
   @Test
@@ -247,7 +247,7 @@ public abstract class ReportsContract extends StoreContract {
         .orElseThrow();
     IntStream.range(0, 4).forEach(i -> chargeBack(orders.get(i), "abcd".substring(i, i + 1)));
     engine.orders().pay(orders.get(2)).orElseThrow();
-    engine.orders().refund(orders.get(3), Money.of(100)).orElseThrow();
+    engine.orders().refundGoodwill(orders.get(3), Money.of(100)).orElseThrow();
     engine
         .payments()
         .record(orders.get(4), PaymentEvent.refunded("e", "re", Money.of(40)))

@@ -1,8 +1,10 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.order.AmbiguousReturn;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.Refund;
@@ -22,7 +24,7 @@ public abstract class ReturnLinesContract extends AbstractLedgerContract {
   }
 
   private Outcome<Refund> returnItems(ReturnedItem... lines) {
-    return engine.orders().refundItems(order, List.of(lines));
+    return engine.orders().grantRefund(order, NewRefund.empty().items(List.of(lines)), newKey());
   }
 
   private void shipOne() {
@@ -54,9 +56,14 @@ public abstract class ReturnLinesContract extends AbstractLedgerContract {
   void keyIsReusedIfAnotherAmountIsKept() {
     engine.orders().pay(order).orElseThrow();
     ReturnedItem first = one().keep(Money.of(50));
-    engine.orders().refundItems(order, List.of(first, one().keep(Money.of(50))), "k").orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().items(List.of(first, one().keep(Money.of(50)))), "k")
+        .orElseThrow();
     assertRejected(
-        () -> engine.orders().refundItems(order, List.of(first, one()), "k"), new KeyReused("k"));
+        () ->
+            engine.orders().grantRefund(order, NewRefund.empty().items(List.of(first, one())), "k"),
+        new KeyReused("k"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.NewProduct;
@@ -16,7 +17,6 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -155,7 +155,10 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
     nextDay();
     engine.orders().exchange(order, ReturnedItem.toStock(mug, 4), plate, "x").orElseThrow();
     nextDay();
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(plate, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(plate, 1)), newKey())
+        .orElseThrow();
     nextDay();
     cancel();
 
@@ -176,7 +179,10 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
     engine.orders().grantRefund(order, scratch, "scratch").orElseThrow();
     nextDay();
     engine.orders().exchange(order, ReturnedItem.toStock(mug, 1), plate, "x").orElseThrow();
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(plate, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(plate, 1)), newKey())
+        .orElseThrow();
 
     assertThat(day(1).options())
         .isEqualTo(Map.of(mug, row(-1, 0, -400, 0, 0), plate, row(1, 1, 400, 400, 0)));
@@ -188,7 +194,10 @@ public abstract class SalesByProductContract extends AbstractInvoiceContract {
         cart(ada, plate, 2).item(mug, 10).tax(TaxRates.percentIncluded(25).percentFor(plate, 0)));
     refund(1_400);
     engine.orders().exchange(order, ReturnedItem.toStock(plate, 2), mug, "x").orElseThrow();
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 2)), newKey())
+        .orElseThrow();
 
     assertThat(day(0).options()).isEqualTo(Map.of(mug, row(12, 2, 7_140, 2_140, 1_000)));
   }

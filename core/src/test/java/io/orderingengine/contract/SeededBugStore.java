@@ -102,11 +102,6 @@ abstract class SeededBugStore extends ForwardingStore {
   }
 
   @Override
-  public boolean canReplaceKeys() {
-    return store().canReplaceKeys();
-  }
-
-  @Override
   public void commit(Changes changes) {
     Changes.Builder copy = Changes.builder();
     Table.ALL.forEach(table -> copyInserts(table, changes, copy));

@@ -1,10 +1,12 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.ReturnedItem;
@@ -31,7 +33,7 @@ public abstract class SeveralParcelsContract extends AbstractLedgerContract {
   void restOfAnOrderIsAParcelOfItsOwn() {
     shipOne("first");
     engine.orders().ship(order).orElseThrow();
-    assertThat(engine.orders().shipments(order)).hasSize(2);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).hasSize(2);
   }
 
   @Test
@@ -57,7 +59,10 @@ public abstract class SeveralParcelsContract extends AbstractLedgerContract {
 
   @Test
   void unitThatWasRefundedBeforehandDoesNotCountAsShipped() {
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+        .orElseThrow();
     assertThat(engine.orders().ship(order).orElseThrow().items().get(0).shipped()).isOne();
   }
 
@@ -85,7 +90,7 @@ public abstract class SeveralParcelsContract extends AbstractLedgerContract {
 
     assertThat(engine.orders().ship(order, oneOfEach, "parcel " + count).orElseThrow())
         .isEqualTo(last);
-    assertThat(engine.orders().shipments(order)).isEqualTo(parcels);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).isEqualTo(parcels);
     engine.orders().voidShipment(order, last.id()).orElseThrow();
     assertThat(current().items()).extracting(OrderItem::toShip).containsOnly(1L);
   }

@@ -1,11 +1,13 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.event.EventType;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotShippable;
 import io.orderingengine.order.Order;
@@ -20,7 +22,6 @@ import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests shipping a whole order at once. */
@@ -48,7 +49,10 @@ public abstract class ShipmentsContract extends StoreContract {
     assertRejected(
         () -> engine.orders().cancel(paid.id()),
         new AlreadyShipped(paid.id(), START.plusSeconds(9)));
-    engine.orders().refundItems(paid.id(), List.of(ReturnedItem.toStock(red, 2))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(paid.id(), NewRefund.empty().item(ReturnedItem.toStock(red, 2)), newKey())
+        .orElseThrow();
     assertThat(balance(ada)).isEqualTo(100);
     assertThat(engine.orders().find(paid.id()).orElseThrow().shippedAt())
         .isEqualTo(START.plusSeconds(9));
@@ -61,7 +65,10 @@ public abstract class ShipmentsContract extends StoreContract {
     OrderId order = engine.orders().place(cart(ada, red, 1)).orElseThrow().id();
     assertRejected(() -> engine.orders().ship(order), new NotShippable(order, OrderStatus.PLACED));
     engine.orders().pay(order).orElseThrow();
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(red, 1)), newKey())
+        .orElseThrow();
     assertRejected(() -> engine.orders().ship(order), new NotShippable(order, OrderStatus.PAID));
     engine.orders().cancel(order).orElseThrow();
     assertRejected(

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntry;
@@ -8,6 +9,7 @@ import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockEntry;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
@@ -45,7 +47,11 @@ public abstract class StockHistoryContract extends StoreContract {
     clock.advance(Duration.ofSeconds(1));
     engine
         .orders()
-        .refundItems(second, List.of(ReturnedItem.toStock(red, 1), ReturnedItem.discarded(red, 1)))
+        .grantRefund(
+            second,
+            NewRefund.empty()
+                .items(List.of(ReturnedItem.toStock(red, 1), ReturnedItem.discarded(red, 1))),
+            newKey())
         .orElseThrow();
     clock.advance(Duration.ofSeconds(1));
     engine.orders().cancel(first).orElseThrow();

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -8,6 +9,7 @@ import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.catalog.StockEntry;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -85,7 +87,10 @@ public abstract class StockOnHandContract extends StoreContract {
     engine.catalog().adjustStock(mug, 5).orElseThrow();
     assertLevel(5, 1, 4, 0);
     count(0);
-    engine.orders().refundItems(paid, List.of(ReturnedItem.discarded(mug, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(paid, NewRefund.empty().item(ReturnedItem.discarded(mug, 1)), newKey())
+        .orElseThrow();
     assertLevel(0, 0, 0, 0);
   }
 

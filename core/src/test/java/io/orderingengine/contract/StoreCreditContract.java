@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.balance.BalanceEntry;
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
@@ -28,11 +29,14 @@ public abstract class StoreCreditContract extends AbstractInvoiceContract {
   void creditIsARefundThatNoProviderSees() {
     received("c", 1_000);
     var one = List.of(ReturnedItem.toStock(mug, 1));
-    Refund refund = asCredit().refundItems(order, one, "k").orElseThrow();
+    Refund refund = asCredit().grantRefund(order, NewRefund.empty().items(one), "k").orElseThrow();
 
     assertThat(refund.toBalance()).isEqualTo(HALF);
-    assertThat(asCredit().refundItems(order, one, "k").orElseThrow()).isEqualTo(refund);
-    assertRejected(() -> engine.orders().refundItems(order, one, "k"), new KeyReused("k"));
+    assertThat(asCredit().grantRefund(order, NewRefund.empty().items(one), "k").orElseThrow())
+        .isEqualTo(refund);
+    assertRejected(
+        () -> engine.orders().grantRefund(order, NewRefund.empty().items(one), "k"),
+        new KeyReused("k"));
     assertThat(balance(ada)).isEqualTo(5_500);
     assertThat(sendRefunds()).isZero();
     assertThat(engine.payments().history(order)).hasSize(1);
@@ -47,7 +51,7 @@ public abstract class StoreCreditContract extends AbstractInvoiceContract {
   void repeatedRefundAndCancellationAreCreditedOnce() {
     received("c", 1_000);
     for (int attempt = 0; attempt < 2; attempt++) {
-      asCredit().refund(order, Money.of(300), "part").orElseThrow();
+      asCredit().refundGoodwill(order, Money.of(300), "part").orElseThrow();
       asCredit().cancel(order, "rest").orElseThrow();
     }
     assertThat(pendingRefunds()).isEmpty();
@@ -57,10 +61,10 @@ public abstract class StoreCreditContract extends AbstractInvoiceContract {
   @Test
   void replayOfACardRefundIgnoresTheCreditOfAnotherRefund() {
     received("c", 1_000);
-    Refund toCard = engine.orders().refund(order, Money.of(300), "card").orElseThrow();
-    asCredit().refund(order, HALF).orElseThrow();
+    Refund toCard = engine.orders().refundGoodwill(order, Money.of(300), "card").orElseThrow();
+    asCredit().refundGoodwill(order, HALF).orElseThrow();
 
-    assertThat(engine.orders().refund(order, Money.of(300), "card").orElseThrow())
+    assertThat(engine.orders().refundGoodwill(order, Money.of(300), "card").orElseThrow())
         .isEqualTo(toCard);
   }
 
@@ -97,14 +101,15 @@ public abstract class StoreCreditContract extends AbstractInvoiceContract {
   void moneyThatTheCustomerAlreadyHasIsNotCredited() {
     received("c", 1_000);
     record(PaymentEvent.refunded("c", "dashboard", Money.of(300)));
-    assertThat(asCredit().refund(order, HALF).orElseThrow().toBalance()).isEqualTo(Money.of(200));
+    assertThat(asCredit().refundGoodwill(order, HALF).orElseThrow().toBalance())
+        .isEqualTo(Money.of(200));
     assertThat(balance(ada)).isEqualTo(5_200);
   }
 
   @Test
   void laterChargebackBecomesDue() {
     received("c", 1_000);
-    asCredit().refund(order, HALF).orElseThrow();
+    asCredit().refundGoodwill(order, HALF).orElseThrow();
     assertThat(reversed("dp", 1_000).toPay()).isEqualTo(Money.of(1_000));
     assertThat(reinstated("dp", 1_000).toPay()).isEqualTo(Money.ZERO);
     assertThat(pending()).isEmpty();
@@ -122,6 +127,7 @@ public abstract class StoreCreditContract extends AbstractInvoiceContract {
   void creditThatWouldOverflowTheBalanceIsRejected() {
     received("c", 1_000);
     engine.balances().topUp(ada, Money.of(Long.MAX_VALUE - 5_499)).orElseThrow();
-    assertRejected(() -> asCredit().refund(order, HALF), new AmountOutOfRange("balance", HALF));
+    assertRejected(
+        () -> asCredit().refundGoodwill(order, HALF), new AmountOutOfRange("balance", HALF));
   }
 }

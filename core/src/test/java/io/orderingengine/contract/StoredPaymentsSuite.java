@@ -38,12 +38,4 @@ public abstract class StoredPaymentsSuite {
       return StoredPaymentsSuite.this.newFixture();
     }
   }
-
-  @Nested
-  class RefundTracking extends RefundTrackingContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoredPaymentsSuite.this.newFixture();
-    }
-  }
 }

@@ -1,26 +1,29 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CouponNotChangeable;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderTax;
-import io.orderingengine.order.Quote;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.order.TaxedAmount;
 import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.report.JournalLine;
+import io.orderingengine.report.Reports;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
@@ -33,7 +36,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,15 +78,19 @@ public abstract class TaxContract extends StoreContract {
         all.get(5));
   }
 
-  private OrderTax tax(OrderId order) {
-    return engine.orders().taxes(List.of(order)).get(order);
+  private TaxBreakdown tax(OrderId order) {
+    return engine.orders().details(order).orElseThrow().tax();
+  }
+
+  private List<TaxBreakdown> notes(OrderId order) {
+    return TestReads.creditNotes(engine, order).stream().map(CreditNote::tax).toList();
   }
 
   /** Pays for the cart, and checks that its quote had the order's tax. */
   private OrderId paid(Checkout cart) {
-    TaxBreakdown quoted = engine.orders().quote(cart).tax(cart);
+    TaxBreakdown quoted = engine.orders().quote(cart).tax();
     OrderId order = engine.orders().checkout(cart.expectPayment(quoted.gross())).orElseThrow().id();
-    assertThat(tax(order).order()).isEqualTo(quoted);
+    assertThat(tax(order)).isEqualTo(quoted);
     return order;
   }
 
@@ -100,8 +106,18 @@ public abstract class TaxContract extends StoreContract {
   }
 
   private List<TaxedAmount> refund(OrderId order, ReturnedItem item) {
-    long id = engine.orders().refundItems(order, List.of(item)).orElseThrow().id();
-    return tax(order).refunds().get(id).rates();
+    long id =
+        engine
+            .orders()
+            .grantRefund(order, NewRefund.empty().item(item), newKey())
+            .orElseThrow()
+            .id();
+    return TestReads.creditNotes(engine, order).stream()
+        .filter(note -> note.id() == id)
+        .findAny()
+        .orElseThrow()
+        .tax()
+        .rates();
   }
 
   private CouponId percentOff(int percent) {
@@ -117,7 +133,7 @@ public abstract class TaxContract extends StoreContract {
     assertThat(engine.reports().taxes(day, day, UTC).total()).containsExactly(rows);
     assertThat(engine.reports().taxes(FIRST, FIRST.plusDays(30), UTC).days().get(day))
         .containsExactly(rows);
-    assertThat(engine.reports().totals(day, day, UTC).total().net().total())
+    assertThat(engine.reports().totals(day, day, UTC).total().revenue().total())
         .isEqualTo(Stream.of(rows).map(TaxTotals::gross).reduce(Money.ZERO, Money::plus));
   }
 
@@ -129,8 +145,7 @@ public abstract class TaxContract extends StoreContract {
         ConcurrentCallers.run(4, i -> engine.orders().place(cart, "key").orElseThrow());
 
     assertThat(orders).containsOnly(orders.get(0));
-    assertThat(tax(orders.get(0).id()).order().rates())
-        .containsExactly(at(7, 535, 35), at(19, 1_190, 190));
+    assertThat(tax(orders.get(0).id()).rates()).containsExactly(at(7, 535, 35), at(19, 1_190, 190));
   }
 
   @Test
@@ -155,7 +170,7 @@ public abstract class TaxContract extends StoreContract {
   void includedTaxFollowsTheDiscount() {
     OrderId order = paid(cart(ada, option(1_190, 1), 1).coupon(issued(ada, 500)).tax(INCLUDED));
 
-    assertThat(tax(order).order().rates()).containsExactly(at(19, 690, 110));
+    assertThat(tax(order).rates()).containsExactly(at(19, 690, 110));
     assertDay(0, row(19, 690, 110));
   }
 
@@ -177,11 +192,11 @@ public abstract class TaxContract extends StoreContract {
         cart(ada, option(1_010, 3), 1).item(option(1_010, 3), 1).item(option(1_010, 3), 1);
     TaxRates rates = TaxRates.percentAdded(15);
 
-    assertThat(tax(paid(cart.tax(rates))).order().lines())
+    assertThat(tax(paid(cart.tax(rates))).lines())
         .containsExactly(at(15, 1_162, 152), at(15, 1_162, 152), at(15, 1_161, 151));
-    assertThat(tax(paid(cart.tax(rates.rounding(RoundingMode.DOWN)))).order().tax())
+    assertThat(tax(paid(cart.tax(rates.rounding(RoundingMode.DOWN)))).tax())
         .isEqualTo(Money.of(454));
-    assertThat(tax(paid(cart.tax(TaxRates.percentAdded(new BigDecimal("8.875"))))).order().tax())
+    assertThat(tax(paid(cart.tax(TaxRates.percentAdded(new BigDecimal("8.875"))))).tax())
         .isEqualTo(Money.of(269));
   }
 
@@ -199,7 +214,7 @@ public abstract class TaxContract extends StoreContract {
 
     OrderId second = placed(cart.claimCoupon(half).replacing(first));
 
-    assertThat(tax(second).order().rates()).containsExactly(at(19, 595, 95));
+    assertThat(tax(second).rates()).containsExactly(at(19, 595, 95));
     assertRejected(
         () -> engine.orders().removeCoupon(second),
         new CouponNotChangeable(second, refusal.cause()));
@@ -214,10 +229,10 @@ public abstract class TaxContract extends StoreContract {
             .addFee(Money.of(100))
             .tax(INCLUDED.percentFor(book, 7).percentForFee(0));
     OrderId order = placed(cart.claimCoupon(percentOff(100)));
-    assertThat(tax(order).order().rates()).containsExactly(at(0, 100, 0));
+    assertThat(tax(order).rates()).containsExactly(at(0, 100, 0));
 
     engine.orders().removeCoupon(order).orElseThrow();
-    assertThat(tax(order).order().rates())
+    assertThat(tax(order).rates())
         .containsExactly(at(0, 100, 0), at(7, 1_000, 65), at(19, 1_000, 160));
     assertThat(engine.audit().drifts()).isEmpty();
 
@@ -246,15 +261,12 @@ public abstract class TaxContract extends StoreContract {
   @Test
   void plainAmountIsSplitAndCancellationGivesBackTheRest() {
     OrderId order = paid(twoRates);
-    engine.orders().refund(order, Money.of(345)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(345)).orElseThrow();
     refund(order, ReturnedItem.toStock(book, 1));
     engine.orders().cancel(order).orElseThrow();
 
-    Map<Long, TaxBreakdown> notes = tax(order).refunds();
-    assertThat(engine.orders().refunds(order))
-        .extracting(ItemizedRefund::id)
-        .containsExactlyElementsOf(notes.keySet());
-    assertThat(notes.values().stream().map(TaxBreakdown::rates).toList())
+    List<TaxBreakdown> notes = notes(order);
+    assertThat(notes.stream().map(TaxBreakdown::rates).toList())
         .isEqualTo(
             List.of(
                 List.of(at(7, 107, 7), at(19, 238, 38)),
@@ -271,19 +283,18 @@ public abstract class TaxContract extends StoreContract {
       for (Duration behind : List.of(Duration.ZERO, Duration.ofHours(1))) {
         OrderId order = paid(twoRates);
         nextDay();
-        long first = other.orders().refund(order, Money.of(345)).orElseThrow().id();
+        other.orders().refundGoodwill(order, Money.of(345)).orElseThrow();
         clock.set(clock.instant().minus(behind));
         refund(order, ReturnedItem.toStock(book, 1));
 
-        assertThat(tax(order).refunds().get(first).rates())
-            .containsExactly(at(7, 107, 7), at(19, 238, 38));
+        assertThat(notes(order).get(0).rates()).containsExactly(at(7, 107, 7), at(19, 238, 38));
       }
     }
   }
 
   @Test
   void absentFeeHasTheRateZero() {
-    assertThat(tax(paid(cart(ada, mug, 1).tax(ADDED.percentForFee(10)))).order().fee())
+    assertThat(tax(paid(cart(ada, mug, 1).tax(ADDED.percentForFee(10)))).fee())
         .isEqualTo(at(0, 0, 0));
   }
 
@@ -293,7 +304,7 @@ public abstract class TaxContract extends StoreContract {
     ProductOptionId lamp = option(5, 1);
     engine.orders().exchange(order, ReturnedItem.toStock(book, 1), lamp, "key").orElseThrow();
 
-    assertThat(tax(order).order().lines())
+    assertThat(tax(order).lines())
         .containsExactly(at(19, 2_380, 380), at(7, 1_070, 70), at(7, 0, 0));
     assertThat(refund(order, ReturnedItem.toStock(lamp, 1))).containsExactly(at(7, 1_070, 70));
   }
@@ -307,7 +318,7 @@ public abstract class TaxContract extends StoreContract {
     engine.orders().waive(invoice, Money.of(345), "key").orElseThrow();
     nextDay();
     refund(taxed, ReturnedItem.toStock(book, 1));
-    engine.orders().refund(plain, Money.of(10)).orElseThrow();
+    engine.orders().refundGoodwill(plain, Money.of(10)).orElseThrow();
     nextDay();
     receive(engine, invoice, "transfer", 3_105);
 
@@ -317,9 +328,7 @@ public abstract class TaxContract extends StoreContract {
     assertThat(engine.reports().taxes(FIRST, FIRST.plusDays(30), UTC).total())
         .containsExactly(
             row(7, 2_033, 133, 1_070, 70), row(19, 4_522, 722), row(null, 1_000, 0, 10));
-    List<OrderId> page = List.of(invoice, plain, OrderId.of(Long.MAX_VALUE), taxed);
-    assertThat(engine.orders().forUser(ada).taxes(page).keySet()).containsExactly(invoice, taxed);
-    assertThat(engine.orders().forUser(user(0)).taxes(page)).isEmpty();
+    assertThat(tax(plain)).isNull();
   }
 
   @Test
@@ -368,12 +377,33 @@ public abstract class TaxContract extends StoreContract {
     assertBadArgument(() -> twoRates.addCharge(mug, Money.of(1)), "tax", "addCharge");
     assertBadArgument(
         () -> cart(ada, mug, 1).addCharge(mug, Money.of(1)).tax(ADDED), "tax", "addCharge");
-    Quote quote = engine.orders().quote(twoRates);
-    assertBadArgument(() -> quote.tax(cart(ada, mug, 1)), "cart", "rates");
-    assertBadArgument(() -> quote.tax(twoRates.tax(ADDED)), "cart", "quoted");
+
     Money huge = Money.of(Long.MAX_VALUE - 1);
     assertRejected(
         () -> engine.orders().place(Checkout.by(ada).itemAtPrice(mug, 1, huge).tax(ADDED)),
         new AmountOutOfRange("total of the order", huge));
+  }
+
+  @Test
+  void netIsWithoutTaxAndRevenueIncludesIt() {
+    OrderId order = paid(cart(ada, option(11_900, 1), 1).tax(INCLUDED));
+    Reports reports = engine.reports();
+
+    assertThat(
+            List.of(
+                reports.totals(FIRST, FIRST, UTC).total().revenue().total(),
+                reports
+                    .journal(FIRST, FIRST, UTC)
+                    .map(JournalLine::revenue)
+                    .reduce(Money.ZERO, Money::plus),
+                engine.orders().account(order).orElseThrow().revenue()))
+        .containsOnly(Money.of(11_900));
+    assertThat(engine.orders().account(order).orElseThrow().tax()).isEqualTo(Money.of(1_900));
+    assertThat(
+            List.of(
+                tax(order).net(),
+                reports.taxes(FIRST, FIRST, UTC).total().get(0).net(),
+                reports.salesByProduct(FIRST, FIRST, UTC).total().net()))
+        .containsOnly(Money.of(10_000));
   }
 }

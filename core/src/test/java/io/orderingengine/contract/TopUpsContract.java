@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static io.orderingengine.order.OrderHistoryType.CANCELLED;
 import static io.orderingengine.order.OrderHistoryType.CHARGED_BACK;
 import static io.orderingengine.order.OrderHistoryType.EXPIRED;
@@ -117,8 +118,8 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
         .filteredOn(event -> event.startsWith("ORDER") || event.startsWith("BALANCE"))
         .containsExactlyInAnyOrder(
             "BALANCE_TOPPED_UP 2000",
-            "ORDER_MONEY_CHANGED 0",
-            "ORDER_MONEY_CHANGED 0",
+            "ORDER_MONEY_CHANGED null",
+            "ORDER_MONEY_CHANGED null",
             "BALANCE_WITHDRAWN 300");
   }
 
@@ -170,7 +171,7 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
     assertThat(ids(engine.reports().reversedOrders(PAGE))).containsExactly(order);
     assertThat(totals()).isEqualTo(firstDay);
     Totals day = totalsOfDay(1);
-    assertThat(List.of(day.chargebacks(), day.recovered().total(), day.net().total()))
+    assertThat(List.of(day.chargebacks(), day.recovered().total(), day.revenue().total()))
         .containsExactly(Money.of(2_000), Money.of(420), Money.of(-1_580));
     assertThat(history()).containsExactly(PLACED, TOPPED_UP, CHARGED_BACK, PAYMENT_RECEIVED);
 
@@ -180,7 +181,7 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
 
     reinstated("dp", 2_000);
     assertThat(statement()).endsWith("USE -1580 = 0", "REFUND 2000 = 2000");
-    assertThat(engine.orders().account(order).orElseThrow().net()).isEqualTo(Money.ZERO);
+    assertThat(engine.orders().account(order).orElseThrow().revenue()).isEqualTo(Money.ZERO);
   }
 
   @Tag("storage")
@@ -195,7 +196,8 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
     assertThat(ids(engine.reports().reversedOrders(PAGE))).containsExactly(order);
     engine.payments().writeOff(order).orElseThrow();
     assertThat(engine.reports().openWork().reversedOrders()).isZero();
-    assertThat(List.of(totals().orders(), totals().net().total())).containsExactly(1L, Money.ZERO);
+    assertThat(List.of(totals().orders(), totals().revenue().total()))
+        .containsExactly(1L, Money.ZERO);
   }
 
   @Test
@@ -249,7 +251,7 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
             () -> orders.place(cart(ada, mug, 1).replacing(order)),
             () -> engine.payments().collect(order, "k"),
             () -> orders.ship(order),
-            () -> orders.refund(order, Money.of(1)),
+            () -> orders.refundGoodwill(order, Money.of(1)),
             () -> orders.quoteRefund(order, NewRefund.empty().items(List.of(UNIT))),
             () -> orders.exchange(order, UNIT, mug, "k"));
 
@@ -267,8 +269,8 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
             () -> orders.cancel(order),
             () -> orders.returnUnpaid(order),
             () -> orders.ship(order),
-            () -> orders.refund(order, Money.of(1)),
-            () -> orders.refundItems(order, unit),
+            () -> orders.refundGoodwill(order, Money.of(1)),
+            () -> orders.grantRefund(order, NewRefund.empty().items(unit), newKey()),
             () -> orders.quoteRefund(order, NewRefund.empty().items(unit)),
             () -> orders.exchange(order, UNIT, mug, "k"),
             () -> orders.waive(order, "k"),
@@ -352,11 +354,16 @@ public abstract class TopUpsContract extends AbstractTopUpContract {
             OrderingEvent::amount,
             event -> engine.events().topUpOf(event).orElse(null))
         .containsExactlyInAnyOrder(
-            tuple(EventType.BALANCE_TOPPED_UP, null, 2_000L, null),
-            tuple(EventType.BALANCE_TOPPED_UP, EventSubtype.THROUGH_PROVIDER, 2_000L, order),
-            tuple(EventType.BALANCE_WITHDRAWN, EventSubtype.THROUGH_PROVIDER, 300L, order),
-            tuple(EventType.BALANCE_TOPPED_UP, EventSubtype.THROUGH_PROVIDER, 2_000L, second),
-            tuple(EventType.PAYOUT_RETURNED, null, 300L, order));
+            tuple(EventType.BALANCE_TOPPED_UP, null, Money.of(2_000), null),
+            tuple(
+                EventType.BALANCE_TOPPED_UP, EventSubtype.THROUGH_PROVIDER, Money.of(2_000), order),
+            tuple(EventType.BALANCE_WITHDRAWN, EventSubtype.THROUGH_PROVIDER, Money.of(300), order),
+            tuple(
+                EventType.BALANCE_TOPPED_UP,
+                EventSubtype.THROUGH_PROVIDER,
+                Money.of(2_000),
+                second),
+            tuple(EventType.PAYOUT_RETURNED, null, Money.of(300), order));
   }
 
   @Test

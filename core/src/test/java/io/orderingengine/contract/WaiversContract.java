@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,14 +48,8 @@ public abstract class WaiversContract extends AbstractInvoiceContract {
     received("c", 600);
     refund(350); // 300 are deducted, and 50 are refunded
     refund(10);
-
-    OrderId unknown = OrderId.of(999_999);
-    assertThat(engine.reports().waived(List.of(order, unknown, abandoned)))
-        .containsExactly(
-            entry(order, Money.of(400)),
-            entry(unknown, Money.ZERO),
-            entry(abandoned, Money.of(70)));
-    assertThat(engine.reports().waived(abandoned)).isEqualTo(Money.of(70));
+    assertThat(TestReads.waived(engine, order)).isEqualTo(Money.of(400));
+    assertThat(TestReads.waived(engine, abandoned)).isEqualTo(Money.of(70));
     assertThat(engine.reports().waived(FIRST, FIRST.plusDays(2), ZoneOffset.UTC))
         .containsExactly(
             entry(FIRST, Money.of(170)),

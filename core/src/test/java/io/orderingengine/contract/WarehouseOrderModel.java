@@ -152,6 +152,7 @@ final class WarehouseOrderModel {
             lines.stream()
                 .map(l -> tuple(l.shipped(), l.toShip(), l.returned + l.neverShipped))
                 .toList());
-    assertThat(orders.shipments(id)).isEqualTo(parcels.stream().map(this::shipment).toList());
+    assertThat(orders.details(id).orElseThrow().shipments())
+        .isEqualTo(parcels.stream().map(this::shipment).toList());
   }
 }

@@ -1,11 +1,13 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.order.AlreadyShipped;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.Order;
@@ -59,7 +61,10 @@ public abstract class WhoMayContract extends StoreContract {
     UserId ada = user(100);
     ProductOptionId red = option(10, 5);
     OrderId id = engine.orders().checkout(cart(ada, red, 1).addFee(Money.of(4))).orElseThrow().id();
-    engine.orders().refundItems(id, List.of(ReturnedItem.toStock(red, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(id, NewRefund.empty().item(ReturnedItem.toStock(red, 1)), newKey())
+        .orElseThrow();
     UserOrders own = engine.orders().forUser(ada);
 
     assertRejected(() -> own.cancel(id), new NotCancellable(id, OrderStatus.PAID));

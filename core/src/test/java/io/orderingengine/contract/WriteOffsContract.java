@@ -1,7 +1,9 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
@@ -66,7 +68,10 @@ public abstract class WriteOffsContract extends AbstractLedgerContract {
   void disputeAboveThePriceIsWrittenOffAfterPointsAndReturn() {
     order = place(600);
     shipAndChargeBack(1_200);
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey())
+        .orElseThrow();
     assertWrittenOff();
   }
 

@@ -103,7 +103,7 @@ abstract class WrongTransferContract extends AbstractLedgerContract {
   void storeCreditComesFromTheTransferFirst() {
     received(TRANSFER, 400);
     received("c", 600);
-    engine.orders().asStoreCredit().refund(order, Money.of(400)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(400)).orElseThrow();
 
     cancel();
 

@@ -41,8 +41,7 @@ class ForwardingStoreTest {
           Map.entry(long.class, 7L));
 
   static Stream<Method> methods() {
-    return Arrays.stream(OrderingStore.class.getMethods())
-        .filter(method -> !method.getName().equals("canReplaceKeys"));
+    return Arrays.stream(OrderingStore.class.getMethods());
   }
 
   /** Finds the methods by reflection, so that newly added methods are tested too. */

@@ -55,17 +55,7 @@ public final class InMemoryStore implements OrderingStore {
   }
 
   @Override
-  public boolean canReplaceKeys() {
-    return true;
-  }
-
-  @Override
   public boolean isInMemory() {
-    return true;
-  }
-
-  @Override
-  public boolean checksUnusedSettingId() {
     return true;
   }
 

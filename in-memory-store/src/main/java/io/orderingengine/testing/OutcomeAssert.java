@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * assertThatOutcome} statically:
  *
  * <pre>{@code
- * Order order = assertThatOutcome(orders.checkout(cart, "k")).isAccepted().value();
- * assertThatOutcome(orders.checkout(cart, "k")).isReplayed();
- * assertThatOutcome(orders.checkout(cart)).isRejectedWith(OutOfStock.class).returns(1L, OutOfStock::available);
+ * Order order = assertThatOutcome(orders.place(cart, "k")).isAccepted().value();
+ * assertThatOutcome(orders.place(cart, "k")).isReplayed();
+ * assertThatOutcome(orders.place(cart)).isRejectedWith(OutOfStock.class).returns(1L, OutOfStock::available);
  * }</pre>
  *
  * <p>Only this class of the testing kit needs {@code assertj-core}, which you add yourself. Not

@@ -18,11 +18,6 @@ final class ScheduledFaultsStore extends ForwardingStore {
   }
 
   @Override
-  public boolean canReplaceKeys() {
-    return store().canReplaceKeys();
-  }
-
-  @Override
   public Rows read(RowKeys keys) {
     return faults.read(() -> super.read(keys));
   }

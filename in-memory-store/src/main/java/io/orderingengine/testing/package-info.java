@@ -8,7 +8,7 @@
  *   User ada = shop.user("Ada", 50_000); // opening balance
  *   ProductOption mug = shop.product("Mug", 4_000, 5); // price and stock
  *
- *   shop.engine().orders().checkout(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
+ *   shop.engine().orders().place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
  *
  *   assertEquals(46_000, shop.balance(ada));
  *   assertEquals(4, shop.stock(mug));

@@ -2,7 +2,6 @@ package io.orderingengine.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.order.Checkout;
 import io.orderingengine.order.TaxRates;
 import java.math.BigDecimal;
 import java.net.URL;
@@ -72,15 +71,6 @@ final class MistakeWarningsTest {
       }
     }
     assertThat(warnings).singleElement().asString().contains("0.19%", "pass 19 ");
-  }
-
-  @Test
-  void checkoutWithoutBalanceNamesTheCallsForCardOrders() {
-    try (var shop = TestShop.open()) {
-      Checkout cart = Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 5, 1).id(), 1);
-      assertThat(shop.engine().orders().checkout(cart).rejection().orElseThrow().message())
-          .contains("but 5 is needed.", "place instead of checkout", "quotePlace instead of quote");
-    }
   }
 
   /** An application's result, with the {@code equals} that people write in a hurry. */

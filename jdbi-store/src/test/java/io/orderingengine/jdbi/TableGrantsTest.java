@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
@@ -18,6 +19,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.TestPayments;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -33,9 +35,11 @@ import io.orderingengine.jdbi.fixture.StoreWarningCollector;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.schema.MigrationScript;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.TaxTotals;
@@ -102,17 +106,16 @@ class TableGrantsTest {
 
       try (var process = shop.restartedWith(JdbiStore.of(clerk.pool).build())) {
         List<ReturnedItem> two = List.of(ReturnedItem.toStock(shop.mug, 2));
-        process.engine.orders().refundItems(id, two).orElseThrow();
+        process
+            .engine
+            .orders()
+            .grantRefund(id, NewRefund.empty().items(two), newKey())
+            .orElseThrow();
       }
-      assertThat(shop.engine.orders().refunds(id))
-          .singleElement()
-          .satisfies(
-              refund -> {
-                assertThat(refund.lines())
-                    .extracting(RefundLine::optionId, RefundLine::amount)
-                    .containsExactly(tuple(shop.mug, Money.of(2)));
-                assertThat(refund.unallocated()).isEqualTo(Money.of(0));
-              });
+      assertThat(TestReads.creditNotes(shop.engine, id))
+          .flatMap(CreditNote::lines)
+          .map(CreditNoteLine::type, CreditNoteLine::amount)
+          .containsExactly(tuple(CreditNoteLine.Type.RETURN, Money.of(2)));
     }
   }
 
@@ -320,7 +323,7 @@ class TableGrantsTest {
 
   /** A user with the same rights on each table of a new database. */
   private static final class DatabaseUser implements AutoCloseable {
-    final String name = "u" + UUID.randomUUID().toString().substring(0, 8);
+    final String name = "u" + newKey().substring(0, 8);
     final HikariDataSource owner;
     final HikariDataSource pool = new HikariDataSource();
     private final DatabaseKind kind;

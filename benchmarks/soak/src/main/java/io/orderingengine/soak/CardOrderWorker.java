@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -110,10 +111,10 @@ final class CardOrderWorker {
   private OrderId refundOrCancel(Order order, int variant, String key) {
     ProductOptionId mug = order.items().get(0).optionId();
     if (variant == 1) {
-      engine.orders().refund(order.id(), Money.of(2), key).orElseThrow();
+      engine.orders().refundGoodwill(order.id(), Money.of(2), key).orElseThrow();
     } else if (variant == 2) {
       List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
-      engine.orders().refundItems(order.id(), one, key).orElseThrow();
+      engine.orders().grantRefund(order.id(), NewRefund.empty().items(one), key).orElseThrow();
     } else if (variant == 3) {
       engine.orders().cancel(order.id(), key).orElseThrow();
     }

@@ -3,6 +3,7 @@ package io.orderingengine.soak;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.ReturnedItem;
@@ -45,7 +46,8 @@ final class SimulatedCustomer {
         ProductOptionId returned = order.items().get(0).optionId();
         engine
             .orders()
-            .refundItems(order.id(), List.of(ReturnedItem.toStock(returned, 1)), key())
+            .grantRefund(
+                order.id(), NewRefund.empty().item(ReturnedItem.toStock(returned, 1)), key())
             .orElseThrow();
       }
       case 4 -> engine.balances().topUp(id, Money.of(1_000), key()).orElseThrow();

@@ -1,11 +1,11 @@
 package io.orderingengine.internal.catalog;
 
 import io.orderingengine.internal.engine.command.DecisionContext;
-import io.orderingengine.internal.engine.command.ShopSetting;
 import io.orderingengine.spi.IncomingStockRow;
 import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
+import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StockRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -102,7 +102,7 @@ public final class IncomingStock {
    */
   public long announce(long units, @Nullable String reason) {
     if (row == null) {
-      ShopSetting.INCOMING_STOCK.store(stock.context());
+      markShop();
     }
     add(units);
     return stock.correct(units, reason == null ? INCOMING : reason);
@@ -110,7 +110,7 @@ public final class IncomingStock {
 
   /** Gives the option its row, without units. The command must have read the setting. */
   public void start() {
-    ShopSetting.INCOMING_STOCK.store(stock.context());
+    markShop();
     add(0);
   }
 
@@ -171,5 +171,17 @@ public final class IncomingStock {
     }
     ProductOptionRow option = stock.row();
     context.update(Table.PRODUCT_OPTIONS, option, option.withCount(option.countedAt()));
+  }
+
+  /**
+   * Without this setting, only a shortage makes orders wait. The command must have read its row.
+   */
+  private void markShop() {
+    DecisionContext context = stock.context();
+    if (context.find(Table.SETTINGS, SettingRow.INCOMING_STOCK) == null) {
+      context.insert(
+          Table.SETTINGS,
+          new SettingRow(SettingRow.INCOMING_STOCK, "incoming stock", context.now()));
+    }
   }
 }

@@ -5,7 +5,6 @@ import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductMatch;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.catalog.ProductQuery;
-import io.orderingengine.catalog.ProductSort;
 import io.orderingengine.internal.engine.gateway.FilteredPage;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.spi.Keyset;
@@ -48,12 +47,7 @@ final class ProductReader {
 
   /** Returns the matches, or nothing if the store has no product search. */
   Optional<ProductPage> search(ProductQuery query) {
-    return reader.find(
-        queries ->
-            query.sort() == ProductSort.HIGHEST_PRICE
-                ? queries.searchProductsByHighestPrice(query)
-                : queries.searchProducts(query),
-        rows -> productPage(query, rows));
+    return reader.find(queries -> queries.searchProducts(query), rows -> productPage(query, rows));
   }
 
   private static ProductPage productPage(ProductQuery query, ProductSearchRows rows) {

@@ -3,7 +3,6 @@ package io.orderingengine.internal.catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.ProductOptionNotFound;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.engine.command.Decision;
 import io.orderingengine.internal.engine.command.DecisionContext;
@@ -12,6 +11,7 @@ import io.orderingengine.spi.ProductOptionRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.StoredSubtype;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 import java.util.Comparator;
@@ -58,7 +58,7 @@ record SetPurchaseLimit(List<ProductOptionId> ids, @Nullable Long units)
         context.guard(Table.PRODUCT_OPTIONS, row);
       } else {
         context.update(Table.PRODUCT_OPTIONS, row, row.withLimit(units, shared, context.now()));
-        context.emit(EventType.STOCK_ADJUSTED, EventSubtype.LIMIT_CHANGED, row.id());
+        context.emit(EventType.STOCK_ADJUSTED, StoredSubtype.LIMIT_CHANGED, row.id());
       }
     }
     return Decision.acceptAndRead(context, this, first);

@@ -2,11 +2,11 @@ package io.orderingengine.internal.coupon;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.engine.command.Decision;
 import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.StoredSubtype;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -39,7 +39,7 @@ record ChangeCouponEnd(CouponId id, @Nullable Instant end) implements CouponComm
     CouponRow after = withEnd(row, next, now);
     return isStop
         ? update(row, after, EventType.COUPON_STOPPED, 0, context)
-        : update(row, after, EventSubtype.COUPON_END_CHANGED, context);
+        : update(row, after, StoredSubtype.COUPON_END_CHANGED, context);
   }
 
   /**

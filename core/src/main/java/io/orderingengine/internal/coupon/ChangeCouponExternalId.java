@@ -3,12 +3,12 @@ package io.orderingengine.internal.coupon;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.engine.command.ChangeExternalId;
 import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.StoredSubtype;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
@@ -33,7 +33,7 @@ record ChangeCouponExternalId(long id, @Nullable String externalId)
     after.externalId = externalId;
     after.modifiedAt = context.now();
     context.update(table(), row, after.build());
-    context.emit(EventType.COUPON_EXTENDED, EventSubtype.COUPON_RENAMED, id);
+    context.emit(EventType.COUPON_EXTENDED, StoredSubtype.COUPON_RENAMED, id);
   }
 
   @Override

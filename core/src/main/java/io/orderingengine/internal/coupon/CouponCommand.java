@@ -3,7 +3,6 @@ package io.orderingengine.internal.coupon;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.CouponNotFound;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.engine.command.Decision;
 import io.orderingengine.internal.engine.command.DecisionContext;
@@ -11,6 +10,7 @@ import io.orderingengine.internal.engine.command.ReadBackCommand;
 import io.orderingengine.spi.CouponRow;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spi.StoredSubtype;
 import io.orderingengine.spi.Table;
 import java.time.Instant;
 
@@ -45,7 +45,7 @@ interface CouponCommand extends ReadBackCommand<Coupon> {
    * accepts the command.
    */
   default Decision<Coupon> update(
-      CouponRow before, CouponRow after, EventSubtype change, DecisionContext context) {
+      CouponRow before, CouponRow after, StoredSubtype change, DecisionContext context) {
     context.update(Table.COUPONS, before, after);
     context.emit(EventType.COUPON_EXTENDED, change, before.id());
     return Decision.acceptAndRead(context, this, before.id());

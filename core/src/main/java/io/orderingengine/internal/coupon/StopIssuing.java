@@ -2,10 +2,10 @@ package io.orderingengine.internal.coupon;
 
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.internal.engine.command.Decision;
 import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.spi.CouponRow;
+import io.orderingengine.spi.StoredSubtype;
 import io.orderingengine.support.CouponEndEncoding;
 
 /**
@@ -27,6 +27,6 @@ record StopIssuing(CouponId id) implements CouponCommand {
       return unchanged(row, context);
     }
     after.modifiedAt = context.now();
-    return update(row, after.build(), EventSubtype.COUPON_END_CHANGED, context);
+    return update(row, after.build(), StoredSubtype.COUPON_END_CHANGED, context);
   }
 }

@@ -56,7 +56,7 @@ public record DelayedEventsReader(QueryGateway reader) {
           row.reason(),
           row.retryAt(),
           row.createdAt(),
-          event == null ? null : event.type());
+          event == null ? null : event.eventType());
     }
   }
 }

@@ -16,6 +16,7 @@ import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.FailureStreak;
 import io.orderingengine.support.Require;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
@@ -89,7 +90,7 @@ public final class EngineEvents implements Events {
         .filter(
             entry ->
                 TopUpEncoding.isTopUpOrWithdrawalOfOrder(entry)
-                    && Math.abs(entry.amount()) == event.amount())
+                    && Money.of(Math.abs(entry.amount())).equals(event.amount()))
         .findFirst()
         .map(entry -> OrderId.of(Objects.requireNonNull(entry.orderId())));
   }

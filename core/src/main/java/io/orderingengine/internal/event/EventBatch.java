@@ -1,12 +1,10 @@
 package io.orderingengine.internal.event;
 
-import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.spi.EventDelayRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.EventSubject;
 import io.orderingengine.support.WorkItem;
-import io.orderingengine.user.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -92,7 +90,7 @@ final class EventBatch {
     for (EventRow row = begin(); row != null; row = begin()) {
       String reason = "the handler's failure could not be described";
       try {
-        handler.handle(event(row));
+        handler.handle(row.toEvent());
         reason = null;
       } catch (Throwable thrown) {
         reason = reason(thrown);
@@ -100,18 +98,6 @@ final class EventBatch {
         end(reason);
       }
     }
-  }
-
-  private static OrderingEvent event(EventRow row) {
-    return new OrderingEvent(
-        row.id(),
-        row.type(),
-        row.subjectId(),
-        row.userId() == 0 ? null : UserId.of(row.userId()),
-        row.amount(),
-        row.version(),
-        row.createdAt(),
-        row.subtype());
   }
 
   private synchronized @Nullable EventRow begin() {

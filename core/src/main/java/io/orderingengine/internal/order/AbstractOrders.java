@@ -3,28 +3,19 @@ package io.orderingengine.internal.order;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.internal.engine.gateway.CommandGateway;
-import io.orderingengine.internal.order.history.CreditNotes;
 import io.orderingengine.internal.order.history.DetailsView;
+import io.orderingengine.internal.order.history.OrderAccounts;
 import io.orderingengine.internal.order.history.OrderHistories;
 import io.orderingengine.internal.order.mapper.ChosenCoupon;
-import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.MetadataRows;
-import io.orderingengine.internal.order.mapper.OrderLoader;
-import io.orderingengine.internal.order.mapper.OrderPart;
-import io.orderingengine.internal.order.mapper.OrderParts;
-import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
-import io.orderingengine.order.OrderTax;
-import io.orderingengine.order.Shipment;
 import io.orderingengine.spi.RowIds;
-import io.orderingengine.spi.Table;
 import io.orderingengine.support.MetadataText;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
@@ -37,9 +28,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +117,7 @@ abstract class AbstractOrders {
       }
       copy.put(change.getKey(), value);
     }
-    return run(orderId, MetadataOperation.of(copy, calls.metadataEvents()));
+    return run(orderId, MetadataOperation.of(copy));
   }
 
   public final Outcome<Order> removeCoupon(OrderId orderId) {
@@ -166,17 +155,13 @@ abstract class AbstractOrders {
     return inSequence(orderIds, found);
   }
 
-  public final List<Shipment> shipments(OrderId orderId) {
-    return calls
-        .finder()
-        .load(orderId, OrderSelection.of(OrderParts.of(OrderPart.SHIPMENTS)))
-        .map(LoadedOrder::shipments)
-        .orElse(List.of());
+  boolean isVisible(OrderHistoryEntry entry) {
+    return true;
   }
 
-  /** Returns the part of a history that the caller may see. */
-  List<OrderHistoryEntry> visible(List<OrderHistoryEntry> history) {
-    return history;
+  /** Returns an entry as the caller may see it. */
+  OrderHistoryEntry shown(OrderHistoryEntry entry) {
+    return entry;
   }
 
   public final List<OrderHistoryEntry> history(OrderId orderId) {
@@ -184,8 +169,11 @@ abstract class AbstractOrders {
         .finder()
         .load(orderId, OrderHistories.WHOLE)
         .map(OrderHistories::of)
-        .map(this::visible)
-        .orElse(List.of());
+        .orElse(List.of())
+        .stream()
+        .filter(this::isVisible)
+        .map(this::shown)
+        .toList();
   }
 
   public final Optional<OrderAccount> account(OrderId orderId) {
@@ -194,35 +182,9 @@ abstract class AbstractOrders {
         .reader()
         .read(
             queries ->
-                OrderHistories.accounts(
-                    calls.finder().visible(id, queries), this::visible, queries))
+                OrderAccounts.read(calls.finder().visible(id, queries), this::isVisible, queries))
         .stream()
         .findAny();
-  }
-
-  public final List<ItemizedRefund> refunds(OrderId orderId) {
-    return calls
-        .finder()
-        .load(orderId, CreditNotes.FOR_ITEMIZED)
-        .map(order -> order.derive(() -> new CreditNotes(order).itemized()))
-        .orElse(List.of());
-  }
-
-  /** Reads the rates first, so that a shop without rates needs only one small query. */
-  public final Map<OrderId, OrderTax> taxes(Collection<OrderId> orderIds) {
-    RowIds ids = OrderFinder.idsOf(orderIds);
-    Set<Long> taxed =
-        gateway
-            .reader()
-            .read(queries -> OrderLoader.table(Table.ORDER_TAXES, ids, queries))
-            .keySet();
-    Map<OrderId, OrderTax> found = new HashMap<>();
-    for (LoadedOrder order : calls.finder().load(RowIds.of(taxed, id -> id), CreditNotes.FOR_TAX)) {
-      found.put(
-          OrderId.of(order.id()),
-          order.derive(() -> Objects.requireNonNull(new CreditNotes(order).tax())));
-    }
-    return inSequence(orderIds, found);
   }
 
   static <V> Map<OrderId, V> inSequence(Collection<OrderId> orderIds, Map<OrderId, V> found) {

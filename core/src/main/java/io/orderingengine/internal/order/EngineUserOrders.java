@@ -51,14 +51,12 @@ final class EngineUserOrders extends AbstractOrders implements UserOrders {
 
   /** Hides write-offs, so that a debtor does not learn that the shop has given up. */
   @Override
-  List<OrderHistoryEntry> visible(List<OrderHistoryEntry> history) {
-    return history.stream()
-        .filter(entry -> entry.type() != OrderHistoryType.WRITTEN_OFF)
-        .map(EngineUserOrders::withoutNotes)
-        .toList();
+  boolean isVisible(OrderHistoryEntry entry) {
+    return entry.type() != OrderHistoryType.WRITTEN_OFF;
   }
 
-  private static OrderHistoryEntry withoutNotes(OrderHistoryEntry entry) {
+  @Override
+  OrderHistoryEntry shown(OrderHistoryEntry entry) {
     boolean namesHold =
         entry.type() == OrderHistoryType.HOLD_PLACED
             || entry.type() == OrderHistoryType.HOLD_RELEASED;

@@ -26,17 +26,15 @@ final class MetadataOperation {
   private static final String KIND = "change metadata";
 
   private final Map<String, @Nullable String> changes;
-  private final boolean hasEvent;
 
-  private MetadataOperation(Map<String, @Nullable String> changes, boolean hasEvent) {
+  private MetadataOperation(Map<String, @Nullable String> changes) {
     this.changes = changes;
-    this.hasEvent = hasEvent;
   }
 
   /** Returns the operation that sets these values, and removes the keys whose value is null. */
-  static OrderOperation<Order> of(Map<String, @Nullable String> changes, boolean hasEvent) {
+  static OrderOperation<Order> of(Map<String, @Nullable String> changes) {
     return OrderOperation.<Order>deciding(
-            KIND, OrderKeys::addNone, new MetadataOperation(changes, hasEvent)::readRows)
+            KIND, OrderKeys::addNone, new MetadataOperation(changes)::readRows)
         .forTopUps(TopUpGate.ALWAYS);
   }
 
@@ -66,7 +64,7 @@ final class MetadataOperation {
             : update.order().changeMetadata(before, after);
     if (update.order().change() == ChangeType.METADATA_CHANGED) {
       update.context().guard(Table.USERS, user); // see UserErasure
-      update.writer().writeMetadata(rows, after, hasEvent);
+      update.writer().writeMetadata(rows, after);
     }
     return update.decide(rejection);
   }

@@ -27,22 +27,16 @@ import org.jspecify.annotations.Nullable;
  * Runs operations on existing orders, on behalf of the shop or of one user. Thread-safe.
  *
  * @param finder decides which orders the caller can see, and therefore change
- * @param metadataEvents whether a change of metadata writes an event
  */
 public record OrderGateway(
-    CommandGateway gateway,
-    OrderLookup orders,
-    OrderFinder finder,
-    boolean metadataEvents,
-    OrderChangeOptions options) {
+    CommandGateway gateway, OrderLookup orders, OrderFinder finder, OrderChangeOptions options) {
 
   /** Creates an instance that acts on behalf of the shop. */
-  public OrderGateway(CommandGateway gateway, boolean metadataEvents) {
+  public OrderGateway(CommandGateway gateway) {
     this(
         gateway,
         new OrderLookup(gateway),
         new OrderFinder(gateway.reader(), null),
-        metadataEvents,
         OrderChangeOptions.NONE);
   }
 
@@ -51,13 +45,13 @@ public record OrderGateway(
   }
 
   public OrderGateway with(OrderChangeOptions others) {
-    return new OrderGateway(gateway, orders, finder, metadataEvents, others);
+    return new OrderGateway(gateway, orders, finder, others);
   }
 
   /** Returns an instance that acts on behalf of a user. */
   public OrderGateway forUser(UserId userId) {
     var own = new OrderFinder(reader(), userId);
-    return new OrderGateway(gateway, orders, own, metadataEvents, options.byCustomer());
+    return new OrderGateway(gateway, orders, own, options.byCustomer());
   }
 
   public <T> Outcome<T> run(OrderId orderId, OrderOperation<T> operation) {

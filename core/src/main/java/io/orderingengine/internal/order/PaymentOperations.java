@@ -1,7 +1,6 @@
 package io.orderingengine.internal.order;
 
 import io.orderingengine.internal.engine.command.Decision;
-import io.orderingengine.internal.engine.command.ShopSetting;
 import io.orderingengine.internal.order.ledger.FailedAttemptRecorder;
 import io.orderingengine.internal.order.ledger.RefundScheduler;
 import io.orderingengine.internal.order.mapper.OrderResults;
@@ -107,12 +106,8 @@ public final class PaymentOperations {
       List<UniqueKey<?>> rows, Function<OrderUpdate, Decision<Order>> body) {
     return PaymentOperations.<Order>deciding(
             RECORD,
-            (order, keys) -> {
-              rows.forEach(keys::row);
-              keys.row(Table.SETTINGS, ShopSetting.REFUND_TRACKING.id());
-            },
+            (order, keys) -> rows.forEach(keys::row),
             update -> {
-              ShopSetting.REFUND_TRACKING.store(update.context());
               Decision<Order> decision = body.apply(update);
               boolean isKnown = decision instanceof Decision.Accept && decision.changes().isEmpty();
               return isKnown ? new Decision.Replay<>(decision) : decision;

@@ -9,21 +9,15 @@ import io.orderingengine.internal.order.OrderFinder;
 import io.orderingengine.internal.order.OrderSearch;
 import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
-import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderLoader;
-import io.orderingengine.internal.order.mapper.OrderPart;
-import io.orderingengine.internal.order.mapper.OrderParts;
-import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.user.UserConverter;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
-import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.Invoice;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.report.OpenInvoice;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.report.OrderPayments;
 import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
@@ -31,7 +25,6 @@ import io.orderingengine.report.ProductSales;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.Shortage;
 import io.orderingengine.spi.ProductOptionRow;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
@@ -41,15 +34,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -101,23 +87,8 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
   }
 
   @Override
-  public Map<OrderId, Money> waived(Collection<OrderId> orderIds) {
-    return byOrder(orderIds, Waivers::ofOrders, Money.ZERO);
-  }
-
-  @Override
   public Map<LocalDate, Charges> charges(LocalDate first, LocalDate last, ZoneId zone) {
     return new TotalsQuery(reader(), ReportDays.of(first, last, zone)).charges();
-  }
-
-  @Override
-  public Map<OrderId, Charges> charges(Collection<OrderId> orderIds) {
-    return byOrder(orderIds, OrderCharges::ofOrders, Charges.ZERO);
-  }
-
-  @Override
-  public Map<OrderId, Money> netTax(Collection<OrderId> orderIds) {
-    return byOrder(orderIds, OrderTaxes::ofOrders, Money.ZERO);
   }
 
   @Override
@@ -131,39 +102,8 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
   }
 
   @Override
-  public Map<OrderId, List<RecordedPaymentEvent>> paymentEvents(Collection<OrderId> orderIds) {
-    return byOrder(orderIds, EngineReports::eventsOf, List.of());
-  }
-
-  @Override
-  public List<OrderId> ordersWithPaymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
-    ReportDays days = ReportDays.of(first, last, zone);
-    RowIds ids = reader().read(queries -> queries.ordersWithMovements(days.start(), days.end()));
-    return LongStream.of(ids.toArray()).mapToObj(OrderId::of).toList();
-  }
-
-  private static Map<Long, List<RecordedPaymentEvent>> eventsOf(RowIds ids, StoreQueries queries) {
-    return OrderLoader.loadAll(
-            ids, OrderSelection.of(OrderParts.LEDGER.and(OrderPart.CHANGES)), queries)
-        .stream()
-        .collect(
-            Collectors.toMap(
-                LoadedOrder::id, order -> order.derive(() -> LedgerConverter.movements(order))));
-  }
-
-  private <V> Map<OrderId, V> byOrder(
-      Collection<OrderId> orderIds, BiFunction<RowIds, StoreQueries, Map<Long, V>> query, V none) {
-    RowIds ids = OrderFinder.idsOf(orderIds);
-    Map<Long, V> found =
-        ids.isEmpty() ? Map.of() : reader().read(queries -> query.apply(ids, queries));
-    Map<OrderId, V> ordered = new LinkedHashMap<>();
-    orderIds.forEach(id -> ordered.put(id, found.getOrDefault(id.value(), none)));
-    return Collections.unmodifiableMap(ordered);
-  }
-
-  @Override
-  public Money waived(OrderId orderId) {
-    return waived(List.of(Require.present("orderId", orderId))).getOrDefault(orderId, Money.ZERO);
+  public Stream<OrderPayments> paymentEvents(LocalDate first, LocalDate last, ZoneId zone) {
+    return new PaymentEventReader(reader(), ReportDays.of(first, last, zone)).highestIdFirst();
   }
 
   private QueryGateway reader() {
@@ -213,11 +153,6 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
   @Override
   public Page<Order> refundedUnshippedOrders(PageRequest request) {
     return orders.pageOfStored(request, OrderSearch::refundedUnshipped);
-  }
-
-  @Override
-  public Page<Order> unpaidInvoices(PageRequest request) {
-    return orders.pageOfStored(request, OrderSearch::unpaidInvoices);
   }
 
   @Override

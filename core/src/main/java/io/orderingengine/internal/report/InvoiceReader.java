@@ -2,6 +2,12 @@ package io.orderingengine.internal.report;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.history.MoneyWalk;
+import io.orderingengine.internal.order.history.OrderTaxes;
+import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderLoader;
+import io.orderingengine.internal.order.mapper.OrderPart;
+import io.orderingengine.internal.order.mapper.OrderParts;
+import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Shipment;
@@ -13,18 +19,21 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the invoices of a period, in {@link TimeSlices}, and those of orders. Thread-safe. */
 record InvoiceReader(QueryGateway reader) {
   /** An order's documents of one instant stay in their sequence. */
   private static final Comparator<Invoice> OLDEST_FIRST =
       Comparator.comparing(Invoice::issuedAt).thenComparing(each -> each.orderId().value());
+
+  private static final OrderSelection WITH_SHIPMENTS =
+      OrderSelection.of(OrderParts.of(OrderPart.SHIPMENTS));
 
   Stream<Invoice> of(ReportDays period) {
     return new TimeSlices<>(period, this::find).lines();
@@ -47,41 +56,59 @@ record InvoiceReader(QueryGateway reader) {
                 .toList());
   }
 
-  /** Returns the latest invoice of each order, all of which have had a shipment. */
+  /** Returns the latest invoice of each order, all of which are unpaid. */
   List<OpenInvoice> open(List<Order> orders, ZoneId zone) {
-    Map<OrderId, Order> byId = orders.stream().collect(Collectors.toMap(Order::id, order -> order));
-    LocalDate today = LocalDate.ofInstant(reader.now(), zone);
-    Map<OrderId, OpenInvoice> open = new HashMap<>();
-    walks(RowIds.of(orders, order -> order.id().value()))
-        .forEach(
-            walk -> {
-              Order order = Objects.requireNonNull(byId.get(walk.order().facts().id()));
-              documentsOf(walk)
-                  .filter(each -> each.type() == Invoice.Type.INVOICE)
-                  .forEach(each -> open.put(order.id(), open(order, each, walk, today, zone)));
-            });
-    return orders.stream().flatMap(order -> Stream.ofNullable(open.get(order.id()))).toList();
+    Map<Long, LoadedOrder> loaded =
+        RowIds.of(orders, order -> order.id().value())
+            .chunks()
+            .flatMap(
+                ids ->
+                    reader.read(queries -> OrderLoader.load(ids, WITH_SHIPMENTS, queries)).stream())
+            .collect(Collectors.toMap(LoadedOrder::id, order -> order));
+    Map<OrderId, Invoice> afterPayment =
+        latestInvoices(loaded.values().stream().filter(LoadedOrder::mayHaveBeenPaid).toList());
+    return orders.stream()
+        .map(
+            order ->
+                open(
+                    order,
+                    Objects.requireNonNull(loaded.get(order.id().value())).shipments(),
+                    afterPayment.get(order.id()),
+                    zone))
+        .toList();
+  }
+
+  private Map<OrderId, Invoice> latestInvoices(List<LoadedOrder> orders) {
+    return walks(RowIds.of(orders, LoadedOrder::id))
+        .flatMap(InvoiceReader::documentsOf)
+        .filter(each -> each.type() == Invoice.Type.INVOICE)
+        .collect(Collectors.toMap(Invoice::orderId, each -> each, (first, later) -> later));
   }
 
   /**
    * A voided shipment keeps its invoice, because a closed day never changes, but starts no term.
+   *
+   * @param invoice null if the order was never paid, so that its first shipment has issued its only
+   *     invoice
    */
-  private static OpenInvoice open(
-      Order order, Invoice invoice, MoneyWalk walk, LocalDate today, ZoneId zone) {
-    LocalDate day = LocalDate.ofInstant(invoice.issuedAt(), zone);
+  private OpenInvoice open(
+      Order order, List<Shipment> shipments, @Nullable Invoice invoice, ZoneId zone) {
+    Instant issuedAt =
+        invoice != null
+            ? invoice.issuedAt()
+            : shipments.isEmpty() ? order.createdAt() : shipments.get(0).createdAt();
+    LocalDate day = LocalDate.ofInstant(issuedAt, zone);
     Integer term = order.termDays();
-    Instant shippedAt =
-        walk.loaded().shipments().stream()
-            .filter(shipment -> shipment.voidedAt() == null)
-            .map(Shipment::createdAt)
-            .min(Instant::compareTo)
-            .orElse(null);
-    LocalDate dueOn =
-        term == null || shippedAt == null
-            ? null
-            : LocalDate.ofInstant(shippedAt, zone).plusDays(term);
+    Shipment first =
+        shipments.stream().filter(each -> each.voidedAt() == null).findFirst().orElse(null);
     return new OpenInvoice(
-        order, invoice.key(), day, dueOn, Math.max(0, ChronoUnit.DAYS.between(day, today)));
+        order,
+        invoice == null ? OrderInvoices.keyOf(order.id(), 1) : invoice.key(),
+        day,
+        term == null || first == null
+            ? null
+            : LocalDate.ofInstant(first.createdAt(), zone).plusDays(term),
+        Math.max(0, ChronoUnit.DAYS.between(day, LocalDate.ofInstant(reader.now(), zone))));
   }
 
   private Stream<MoneyWalk> walks(RowIds orders) {

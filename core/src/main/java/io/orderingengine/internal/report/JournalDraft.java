@@ -19,7 +19,7 @@ final class JournalDraft {
   Money manual = Money.ZERO;
   Money topUps = Money.ZERO;
   Money balances = Money.ZERO;
-  Money netSales = Money.ZERO;
+  Money revenue = Money.ZERO;
   Money tax = Money.ZERO;
 
   JournalDraft(Instant time, JournalLine.Type type, @Nullable String reason) {
@@ -29,12 +29,12 @@ final class JournalDraft {
   }
 
   boolean movesMoney() {
-    return !Stream.of(providers, manual, balances, netSales, tax).allMatch(Money.ZERO::equals);
+    return !Stream.of(providers, manual, balances, revenue, tax).allMatch(Money.ZERO::equals);
   }
 
   JournalLine finish(@Nullable OrderId order, UserId user) {
     return new JournalLine(
         time, type, order, user, paymentId, reference, reason, providers, manual, topUps, balances,
-        netSales, tax);
+        revenue, tax);
   }
 }

@@ -3,6 +3,7 @@ package io.orderingengine.internal.report;
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.history.MoneyWalk;
+import io.orderingengine.internal.order.history.OrderTaxes;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Row;

@@ -148,7 +148,7 @@ public abstract class BooksContract {
         OrderingEngine engine =
             OrderingEngine.builder().manualMaintenance().store(fixture.open()).build()) {
       var scenario = EndedWriteOffScenario.create(engine);
-      long shipment = engine.orders().shipments(scenario.id()).get(0).id();
+      long shipment = engine.orders().details(scenario.id()).orElseThrow().shipments().get(0).id();
       engine.orders().voidShipment(scenario.id(), shipment).orElseThrow();
       scenario.refundInDashboard(100);
       scenario.assertOutstanding(100);

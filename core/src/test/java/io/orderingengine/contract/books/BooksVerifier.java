@@ -8,6 +8,7 @@ import io.orderingengine.balance.StatementLine;
 import io.orderingengine.contract.books.ExpectedBooks.Change;
 import io.orderingengine.contract.support.JournalInvariants;
 import io.orderingengine.contract.support.SalesInvariants;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -97,11 +98,12 @@ public final class BooksVerifier {
     OrderAccount account = engine.orders().account(OrderId.of(book.id)).orElseThrow();
     Totals expected = book.journal.revenue.total();
     assertThat(
-            List.of(account.net(), account.deducted(), account.amountDue(), account.writtenOff()))
+            List.of(
+                account.revenue(), account.deducted(), account.amountDue(), account.writtenOff()))
         .as("net, deducted, due and written off of order=%s,", book.id)
         .isEqualTo(
             List.of(
-                expected.net().total(),
+                expected.revenue().total(),
                 Money.of(book.money.deducted),
                 Money.of(book.money.due()),
                 Money.of(book.writtenOff())));
@@ -129,7 +131,7 @@ public final class BooksVerifier {
             OrderAccount::refunds,
             OrderAccount::chargebacks,
             OrderAccount::recovered,
-            OrderAccount::net);
+            OrderAccount::revenue);
     assertThat(
             columns.stream()
                 .map(column -> accounts.stream().map(column).reduce(Money.ZERO, Money::plus)))
@@ -139,7 +141,7 @@ public final class BooksVerifier {
             total.refunds().total(),
             total.chargebacks(),
             total.recovered().total(),
-            total.net().total());
+            total.revenue().total());
   }
 
   /**
@@ -174,7 +176,7 @@ public final class BooksVerifier {
             .datesUntil(last)
             .map(day -> books.totals(day, activity.zone))
             .reduce(Totals.ZERO, Totals::plus);
-    assertThat(total.net()).as("net").isEqualTo(expected.net());
+    assertThat(total.revenue()).as("net").isEqualTo(expected.revenue());
     if (isExact || books.orders.stream().noneMatch(BooksVerifier::saleDependsOnSequence)) {
       assertThat(sales(total)).as("orders, sales, discounts and fees").isEqualTo(sales(expected));
     }
@@ -234,7 +236,7 @@ public final class BooksVerifier {
       return;
     }
     for (ExpectedOrder book : books.orders) {
-      assertThat(engine.reports().waived(OrderId.of(book.id)).amount())
+      assertThat(TestReads.waived(engine, OrderId.of(book.id)).amount())
           .as("waived of order=%s,", book.id)
           .isEqualTo(book.journal.waivers.stream().mapToLong(each -> each.amount().amount()).sum());
     }
@@ -283,7 +285,7 @@ public final class BooksVerifier {
       Totals expected = books.totals(day.date(), activity.zone);
       Instant start = day.date().atStartOfDay(activity.zone).toInstant();
       Instant end = day.date().plusDays(1).atStartOfDay(activity.zone).toInstant();
-      misplaced = misplaced.plus(day.totals().net().total()).minus(expected.net().total());
+      misplaced = misplaced.plus(day.totals().revenue().total()).minus(expected.revenue().total());
       if (isExact && isUncertain(start, end)) {
         assertThat(sales(day.totals())).as("sales of %s", day.date()).isEqualTo(sales(expected));
         assertThat(misplaced.amount() == 0 || isUncertain(end, end))
@@ -292,7 +294,9 @@ public final class BooksVerifier {
       } else if (isExact) {
         assertThat(day.totals()).as("totals of %s", day.date()).isEqualTo(expected);
       } else if (activity.timing == ClockMode.FROZEN) {
-        assertThat(day.totals().net()).as("net of %s", day.date()).isEqualTo(expected.net());
+        assertThat(day.totals().revenue())
+            .as("net of %s", day.date())
+            .isEqualTo(expected.revenue());
       }
     }
     return period.total();

@@ -2,13 +2,14 @@ package io.orderingengine.contract.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.contract.support.TestReads;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Refund;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.report.Charges;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
@@ -30,17 +31,23 @@ final class ChargedOrder {
       this.item = item;
     }
 
-    void giveBack(RefundLine line) {
+    void giveBack(CreditNoteLine line) {
+      long discountShare =
+          item.unitPrice()
+              .times(line.quantity())
+              .plus(line.charge())
+              .minus(line.kept())
+              .minus(line.amount())
+              .amount();
       boolean mayRoundDown =
           wasExchanged && item.discountShare().isPositive() && item.charge().isPositive();
-      assertThat(Math.min(line.discountShare().amount(), line.charge().amount()))
+      assertThat(Math.min(discountShare, line.charge().amount()))
           .as("the discount and the charge of %s", line)
           .isGreaterThanOrEqualTo(mayRoundDown ? -1 : 0);
-      assertThat(line.withheld().amount()).as("withheld in %s", line).isNotNegative();
+      assertThat(line.kept().amount()).as("withheld in %s", line).isNotNegative();
       assertThat(line.amount().amount()).as("the amount of %s", line).isNotNegative();
-      assertThat(line.price()).as("the price").isEqualTo(item.unitPrice().times(line.quantity()));
       units += line.quantity();
-      discount += line.discountShare().amount();
+      discount += discountShare;
       charge += line.charge().amount();
       assertShare("discount", discount, item.discountShare().amount());
       assertShare("charge", charge, item.charge().amount());
@@ -63,7 +70,7 @@ final class ChargedOrder {
   boolean counts;
 
   private final Map<Long, Goods> goods = new HashMap<>();
-  private List<ItemizedRefund> refunds = List.of();
+  private List<CreditNote> refunds = List.of();
   private boolean wasPaid;
   private boolean wasInvoice;
 
@@ -89,21 +96,21 @@ final class ChargedOrder {
   }
 
   /** Enters a call's effects, and checks the refund that it has added, if any. */
-  void enter(Order after, List<ItemizedRefund> listed, Refund returned) {
-    List<ItemizedRefund> added = new ArrayList<>(listed);
+  void enter(Order after, List<CreditNote> listed, Refund returned) {
+    List<CreditNote> added = new ArrayList<>(listed);
     added.removeAll(refunds);
     assertThat(listed).as("earlier refunds").containsAll(refunds);
     assertThat(added).hasSizeLessThan(2);
     boolean isCancelledNow =
         order.status() == OrderStatus.PAID && after.status() == OrderStatus.CANCELLED;
-    assertThat(added.stream().anyMatch(ItemizedRefund::cancellation)).isEqualTo(isCancelledNow);
+    assertThat(added.stream().anyMatch(CreditNote::cancellation)).isEqualTo(isCancelledNow);
     if (returned != null) {
       assertThat(added)
           .singleElement()
-          .extracting(ItemizedRefund::id, ItemizedRefund::amount, ItemizedRefund::deducted)
+          .extracting(CreditNote::id, CreditNote::amount, CreditNote::deducted)
           .containsExactly(returned.id(), returned.amount(), returned.deducted());
     }
-    enterUnits(after, added.isEmpty() ? List.of() : added.get(0).lines(), isCancelledNow);
+    enterUnits(after, added.isEmpty() ? List.of() : returns(added.get(0)), isCancelledNow);
     added.forEach(this::enter);
     refunds = listed;
     order = after;
@@ -111,28 +118,32 @@ final class ChargedOrder {
     wasPaid |= after.status() == OrderStatus.PAID;
   }
 
-  private void enter(ItemizedRefund refund) {
-    Money lines = refund.lines().stream().map(RefundLine::amount).reduce(Money.ZERO, Money::plus);
-    assertThat(lines.plus(refund.fee()).plus(refund.unallocated())).isEqualTo(refund.amount());
+  private void enter(CreditNote refund) {
+    Money adjustment = TestReads.sum(refund, CreditNoteLine.Type.ADJUSTMENT);
+    assertThat(TestReads.itemized(refund).plus(adjustment)).isEqualTo(refund.amount());
     if (refund.cancellation()) {
-      assertThat(List.of(refund.amount(), refund.fee()))
+      assertThat(List.of(refund.amount(), TestReads.sum(refund, CreditNoteLine.Type.FEE)))
           .containsExactly(order.refundableAmount(), order.feeAmount());
-    } else if (!refund.lines().isEmpty() && refund.unallocated().isPositive()) {
+    } else if (!returns(refund).isEmpty() && adjustment.isPositive()) {
       throw new AssertionError("returned units have left money unallocated: " + refund);
     }
-    refund.lines().forEach(line -> goods.get(line.itemId()).giveBack(line));
-    named -= lines.plus(refund.fee()).amount();
+    returns(refund).forEach(line -> goods.get(line.itemId()).giveBack(line));
+    named -= TestReads.itemized(refund).amount();
     hasUndatedRefund |=
-        refund.amount().amount() == 0 && refund.charges().isPositive() && wasInvoice;
+        refund.amount().amount() == 0 && TestReads.charges(refund).isPositive() && wasInvoice;
     if (wasPaid) {
-      refunded += refund.charges().amount();
+      refunded += TestReads.charges(refund).amount();
     } else {
-      collected -= refund.charges().amount();
+      collected -= TestReads.charges(refund).amount();
     }
   }
 
+  private static List<CreditNoteLine> returns(CreditNote note) {
+    return note.lines().stream().filter(line -> line.type() == CreditNoteLine.Type.RETURN).toList();
+  }
+
   /** Checks that the lines name exactly the units that have left the order. */
-  private void enterUnits(Order after, List<RefundLine> lines, boolean isCancelledNow) {
+  private void enterUnits(Order after, List<CreditNoteLine> lines, boolean isCancelledNow) {
     Map<Long, Long> gone = new HashMap<>();
     for (int i = 0; i < order.items().size(); i++) {
       OrderItem item = order.items().get(i);
@@ -154,15 +165,15 @@ final class ChargedOrder {
     goods.get(itemId).wasExchanged = true;
   }
 
-  /** Returns the order's charges, given what the order has added to the totals' net. */
-  Charges charges(long net, Charges reported) {
+  /** Returns the order's charges, given what the order has added to the totals' revenue. */
+  Charges charges(long revenue, Charges reported) {
     if (hasUndatedRefund && wasPaid) {
       collected += reported.refunded().amount() - refunded;
       refunded = reported.refunded().amount();
     }
     boolean isSale = counts && (wasPaid || order.status() != OrderStatus.CANCELLED);
     return isSale
-        ? new Charges(Money.of(collected), Money.of(refunded), Money.of(named - net))
-        : new Charges(Money.ZERO, Money.ZERO, Money.of(-net));
+        ? new Charges(Money.of(collected), Money.of(refunded), Money.of(named - revenue))
+        : new Charges(Money.ZERO, Money.ZERO, Money.of(-revenue));
   }
 }

@@ -7,8 +7,10 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ContractClock;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -103,7 +105,10 @@ final class ChargesTrade {
 
   private void giveBack(ChargedOrder book, ReturnedItem item, boolean isShipped) {
     var items = List.of(isShipped ? item.fromCustomer() : item.neverShipped());
-    enter(book, "return " + items, engine().orders().refundItems(book.id, items, key()));
+    enter(
+        book,
+        "return " + items,
+        engine().orders().grantRefund(book.id, NewRefund.empty().items(items), key()));
   }
 
   private void place() {
@@ -146,10 +151,10 @@ final class ChargesTrade {
         ReturnedItem one = someUnits(book).keep(oneIn(3) ? amount() : Money.ZERO);
         ReturnedItem other = someUnits(book);
         var items = one.optionId().equals(other.optionId()) ? List.of(one) : List.of(one, other);
-        enter(book, "return " + items, desk.refundItems(id, items, key()));
+        enter(book, "return " + items, desk.grantRefund(id, NewRefund.empty().items(items), key()));
       }
       case 8, 9, 10, 11, 12 -> exchange(book);
-      case 13 -> enter(book, "refund " + amount, desk.refund(id, amount, key()));
+      case 13 -> enter(book, "refund " + amount, desk.refundGoodwill(id, amount, key()));
       case 14 -> enter(book, "waive " + amount, engine().orders().waive(id, amount, key()));
       case 15 -> enter(book, "cancel", desk.cancel(id, key()));
       case 16 -> enter(book, "return unpaid", desk.returnAllUnpaid(id));
@@ -217,14 +222,14 @@ final class ChargesTrade {
     OrderingEngine engine = engine();
     book.enter(
         engine.orders().find(book.id).orElseThrow(),
-        engine.orders().refunds(book.id),
+        TestReads.creditNotes(engine, book.id),
         outcome.orElseThrow() instanceof Refund refund ? refund : null);
     long before = counted;
     counted = engine.reports().totals(TradeBooks.DAY.minusDays(1), today, UTC).total().orders();
     book.counts = counted == before ? book.counts : counted > before;
 
-    Charges reported = engine.reports().charges(List.of(book.id)).get(book.id);
-    long net = engine.orders().account(book.id).orElseThrow().net().amount();
+    Charges reported = TestReads.charges(engine, book.id);
+    long net = engine.orders().account(book.id).orElseThrow().revenue().amount();
     Charges now = book.charges(net, reported);
     assertThat(reported).isEqualTo(now);
     Charges old = expected.getOrDefault(book.id, Charges.ZERO);
@@ -245,7 +250,8 @@ final class ChargesTrade {
     }
     period.forEach(
         (day, charges) -> assertThat(reports.charges(day, day, UTC)).containsEntry(day, charges));
-    assertThat(reports.charges(expected.keySet())).containsExactlyEntriesOf(expected);
+    expected.forEach(
+        (id, charges) -> assertThat(TestReads.charges(engine(), id)).isEqualTo(charges));
     assertThat(period.values().stream().reduce(Charges::plus))
         .as("all days")
         .contains(expected.values().stream().reduce(Charges.ZERO, Charges::plus));

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.books;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +12,7 @@ import io.orderingengine.contract.support.FakeProvider;
 import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
@@ -118,14 +120,16 @@ final class ClockedShop implements AutoCloseable {
           case 8 -> payments.record(id, PaymentEvent.refunded(payment, "d" + amount, amount));
           case 9 -> payments.record(id, PaymentEvent.refundFailed(payment, "d" + amount, amount));
           case 10 -> orders.pay(id);
-          case 11, 12 -> orders.refund(id, amount);
+          case 11, 12 -> orders.refundGoodwill(id, amount);
           case 13 -> orders.cancel(id);
           case 14, 15 -> orders.ship(id);
           case 16 -> orders.acceptUnpaid(id);
           case 17 -> payments.writeOff(id);
           case 18, 19 -> orders.waive(id, Money.of(200), key);
           case 20 -> orders.returnAllUnpaid(id);
-          case 21, 22 -> orders.refundItems(id, List.of(ReturnedItem.toStock(mug, 1)));
+          case 21, 22 ->
+              orders.grantRefund(
+                  id, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey());
           case 23 -> payments.collect(id, key);
           case 24 -> payments.refundStoreCredit(id, key);
           case 25 -> payments.correctPayment(id, payment, Money.ZERO);
@@ -147,7 +151,7 @@ final class ClockedShop implements AutoCloseable {
   }
 
   private static Outcome<?> voidShipment(Orders orders, OrderId id) {
-    var shipments = orders.shipments(id);
+    var shipments = orders.details(id).orElseThrow().shipments();
     return orders.voidShipment(
         id, shipments.isEmpty() ? 1 : shipments.get(shipments.size() - 1).id());
   }

@@ -1,11 +1,13 @@
 package io.orderingengine.contract.books;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -84,7 +86,7 @@ public final class DailyActivity {
       }
       PeriodTotals period =
           BooksVerifier.assertDaysAddUp(engine, FIRST, FIRST.plusDays(DAYS), ZoneOffset.UTC);
-      assertThat(period.total().net().total().amount())
+      assertThat(period.total().revenue().total().amount())
           .isEqualTo(all(engine).stream().mapToLong(this::revenue).sum());
       BooksVerifier.assertAccountsAddUp(engine, period.total());
       return period;
@@ -115,7 +117,7 @@ public final class DailyActivity {
       case 7 -> payments.record(id, PaymentEvent.refunded(payment, "re_" + amount, amount));
       case 8 -> payments.record(id, PaymentEvent.refundFailed(payment, "re_" + amount, amount));
       case 9 -> orders.pay(id);
-      case 10 -> orders.refund(id, amount);
+      case 10 -> orders.refundGoodwill(id, amount);
       case 11 -> orders.cancel(id);
       case 12 -> orders.ship(id);
       case 13 -> orders.acceptUnpaid(id);
@@ -123,7 +125,10 @@ public final class DailyActivity {
       case 17 -> orders.waive(id, amount, id + event);
       case 18 -> orders.returnAllUnpaid(id);
       default ->
-          orders.refundItems(id, List.of(ReturnedItem.toStock(order.items().get(0).optionId(), 1)));
+          orders.grantRefund(
+              id,
+              NewRefund.empty().item(ReturnedItem.toStock(order.items().get(0).optionId(), 1)),
+              newKey());
     };
   }
 

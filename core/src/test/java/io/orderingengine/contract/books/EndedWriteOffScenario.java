@@ -22,7 +22,7 @@ record EndedWriteOffScenario(OrderingEngine engine, OrderId id) {
     OrderId id = engine.orders().place(cart).orElseThrow().id();
     engine.payments().record(id, PaymentEvent.received("card", price)).orElseThrow();
     engine.orders().ship(id).orElseThrow();
-    engine.orders().asStoreCredit().refund(id, price).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(id, price).orElseThrow();
     var scenario = new EndedWriteOffScenario(engine, id);
     scenario.refundInDashboard(600);
     engine.payments().writeOff(id).orElseThrow();

@@ -1,10 +1,13 @@
 package io.orderingengine.contract.books;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
+
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
@@ -109,10 +112,12 @@ public class EngineShopFacade implements ShopFacade {
           case SHIP -> orders.ship(id);
           case SHIP_PART -> orders.ship(id, shipment(call), call.reference());
           case VOID_SHIPMENT -> orders.voidShipment(id, shipmentId(id, call.reference()));
-          case REFUND -> orders.refund(id, amount);
-          case REFUND_ITEMS -> orders.refundItems(id, List.of(item(call)));
-          case REFUND_SHIPPED -> orders.refundItems(id, List.of(item(call).fromCustomer()));
-          case REFUND_UNSHIPPED -> orders.refundItems(id, List.of(item(call).neverShipped()));
+          case REFUND -> RenamedCalls.refundGoodwill(orders, id, amount, newKey());
+          case REFUND_ITEMS -> RenamedCalls.refundItems(orders, id, List.of(item(call)), newKey());
+          case REFUND_SHIPPED ->
+              RenamedCalls.refundItems(orders, id, List.of(item(call).fromCustomer()), newKey());
+          case REFUND_UNSHIPPED ->
+              RenamedCalls.refundItems(orders, id, List.of(item(call).neverShipped()), newKey());
           case REFUND_MANUALLY -> payments(call.reason()).recordManualRefund(call.subject());
           case CANCEL -> orders.cancel(id);
           case RETURN_UNPAID -> orders.returnUnpaid(id);
@@ -146,7 +151,7 @@ public class EngineShopFacade implements ShopFacade {
   }
 
   private long shipmentId(OrderId order, String reference) {
-    for (Shipment shipment : engine.orders().shipments(order)) {
+    for (Shipment shipment : RenamedCalls.shipments(engine.orders(), order)) {
       if (Objects.equals(shipment.reference(), reference)) {
         return shipment.id();
       }

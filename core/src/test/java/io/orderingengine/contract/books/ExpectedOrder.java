@@ -95,7 +95,7 @@ final class ExpectedOrder {
     switch (call.verb()) {
       case RECEIVED -> receive(money.payment(call.payment()), call.amount());
       case REFUNDED, REFUND_FAILED, REVERSED, REINSTATED, REFUND_MANUALLY -> record(call);
-      case PAY -> pay(money.expected());
+      case PAY -> pay(money.api == ApiVersion.CURRENT ? money.unpaidPrice() : money.expected());
       case PAY_FROM_BALANCE ->
           pay(Math.min(call.amount() - money.paidFromBalance, money.unpaidPrice()));
       case COLLECT -> collect(money.due());

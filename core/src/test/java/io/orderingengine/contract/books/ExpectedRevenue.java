@@ -50,7 +50,7 @@ final class ExpectedRevenue {
   Totals post(Step step, Amounts held) {
     Money collected = isTakenBack ? held.balance() : Money.ZERO;
     Amounts loss = new Amounts(collected, Money.of(Math.min(0, held.provider().amount())));
-    unsold = unsold.plus(totals(step, loss.minus(unsold.net())));
+    unsold = unsold.plus(totals(step, loss.minus(unsold.revenue())));
     if (countsReceipts && !held.equals(loss)) {
       raiseSaleTo(held.minus(loss));
     }
@@ -59,7 +59,7 @@ final class ExpectedRevenue {
         sold.plus(
             sale == null
                 ? changeToUnsold()
-                : totals(step, held.minus(total.net()).minus(sold.sales())));
+                : totals(step, held.minus(total.revenue()).minus(sold.sales())));
     total = total.plus(posting);
     return posting;
   }

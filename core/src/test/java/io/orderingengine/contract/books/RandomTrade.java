@@ -9,6 +9,7 @@ import io.orderingengine.contract.books.ShopFacade.Line;
 import io.orderingengine.contract.books.ShopFacade.Voucher;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -299,7 +300,7 @@ final class RandomTrade {
     refund(
         order.isConfirmed() && has(item),
         "return " + item,
-        orders -> orders.refundItems(order.id, List.of(item), trade.key()),
+        orders -> orders.grantRefund(order.id, NewRefund.empty().item(item), trade.key()),
         () -> {
           order.giveBack(item);
           countLoss(item);
@@ -312,7 +313,7 @@ final class RandomTrade {
     refund(
         order.isConfirmed() && amount <= left,
         "goodwill " + amount,
-        orders -> orders.refund(order.id, Money.of(amount), trade.key()),
+        orders -> orders.refundGoodwill(order.id, Money.of(amount), trade.key()),
         () -> order.grant(amount));
   }
 
@@ -364,7 +365,7 @@ final class RandomTrade {
   private void shipRest() {
     if (order.lines.stream().anyMatch(line -> line.toShip > 0)
         && trade.expect(order.mayShip(), "ship the rest", shipRest(order.id))) {
-      List<Shipment> all = orders().shipments(order.id);
+      List<Shipment> all = orders().details(order.id).orElseThrow().shipments();
       books.options.forEach(
           option -> order.ship(all.get(all.size() - 1).id(), option, Long.MAX_VALUE));
     }

@@ -7,6 +7,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Order;
@@ -115,10 +116,11 @@ final class TradeBooks {
             .map(PendingRefund::amount)
             .reduce(Money.ZERO, Money::plus);
     assertThat(
-            Stream.of(order.toPay(), owed, account.storeCredit(), account.net()).map(Money::amount))
+            Stream.of(order.toPay(), owed, account.storeCredit(), account.revenue())
+                .map(Money::amount))
         .as("due, owed, credit and net")
         .containsExactly(book.due(), book.owed(), book.credited, book.net());
-    assertThat(List.of(account.writtenOff(), engine.reports().waived(book.id)))
+    assertThat(List.of(account.writtenOff(), account.waived()))
         .as("written off and waived")
         .containsExactly(Money.of(book.writtenOff()), Money.of(book.waived));
     assertThat(order.heldFromBalance().plus(order.heldFromProviders()).plus(owed).amount())
@@ -158,9 +160,11 @@ final class TradeBooks {
     assertThat(ids(engine.reports()::reversedOrders))
         .as("reversed orders")
         .isEqualTo(outstanding(order -> !order.isUnpaid()));
-    assertThat(ids(engine.reports()::unpaidInvoices))
-        .as("unpaid invoices")
-        .isEqualTo(outstanding(order -> order.isUnpaid() && order.unitsToShip() == 0));
+    assertThat(ids(page -> TestReads.openInvoices(engine, page)))
+        .as("open invoices")
+        .isEqualTo(
+            outstanding(
+                order -> order.isUnpaid() && (order.isInvoiced || order.unitsToShip() == 0)));
   }
 
   private static List<OrderId> ids(Function<PageRequest, Page<Order>> list) {
@@ -190,9 +194,7 @@ final class TradeBooks {
         .as("coupons")
         .isEqualTo(COUPONS - couponHolders().size());
     Totals totals = BooksVerifier.assertDaysAddUp(engine, DAY, today, ZoneOffset.UTC).total();
-    assertThat(engine.reports().waived(orders.stream().map(order -> order.id).toList()).values())
-        .as("waived")
-        .containsExactlyElementsOf(orders.stream().map(order -> Money.of(order.waived)).toList());
+
     BooksVerifier.assertAccountsAddUp(engine, totals);
     BalanceTotals balances = engine.reports().balances(DAY, today, ZoneOffset.UTC).total();
     assertThat(Stream.of(balances.storeCredit(), balances.closing()).map(Money::amount))

@@ -29,7 +29,7 @@ final class TradeDays {
   /** Asserts that the net and the waivers match the books, and that no closed day has changed. */
   void verify(OrderingEngine engine, TradeBooks books, LocalDate today) {
     var period = engine.reports().totals(TradeBooks.DAY, today, ZoneOffset.UTC);
-    assertThat(period.total().net().total().amount())
+    assertThat(period.total().revenue().total().amount())
         .as("revenue")
         .isEqualTo(books.sum(TradedOrder::net));
     assertThat(period.days())

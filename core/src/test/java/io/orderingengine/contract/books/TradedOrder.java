@@ -51,6 +51,9 @@ final class TradedOrder {
   long points;
   final List<Line> lines = new ArrayList<>();
 
+  /** Whether there was a shipment, even if it was voided. */
+  boolean isInvoiced;
+
   /** The units of each shipment that was not voided, by shipment id. */
   final TreeMap<Long, Map<Line, Long>> parcels = new TreeMap<>();
 
@@ -172,6 +175,7 @@ final class TradedOrder {
   }
 
   void ship(long shipment, ProductOptionId option, long units) {
+    isInvoiced = true;
     Map<Line, Long> parcel = parcels.computeIfAbsent(shipment, any -> new HashMap<>());
     long left = units;
     for (Line line : lines) {

@@ -4,9 +4,9 @@ import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Quote;
 import io.orderingengine.order.QuoteLine;
@@ -67,7 +67,7 @@ record CheckoutDriver(
             quote.paymentAmount(),
             quote.fromBalance(),
             quote.fromProvider(),
-            c.rates() == null ? null : tax(quote.tax(cart), List.of()),
+            quote.tax() == null ? null : tax(quote.tax(), List.of()),
             quote.problems().isEmpty() ? null : rejections.text(quote.problems().get(0)));
     return ResultFormat.withoutClaimedId(c.claim() != null, answer);
   }
@@ -79,10 +79,13 @@ record CheckoutDriver(
   }
 
   private String findTax(Call.FindTax c) {
-    List<OrderId> page = List.of(id(c.order() + 1), id(c.order()));
-    OrderTax tax =
-        (c.user() == null ? orders.taxes(page) : own(c.user()).taxes(page)).get(page.get(1));
-    return tax == null ? ResultFormat.NOTHING : tax(tax.order(), tax.refunds().values());
+    OrderId id = id(c.order());
+    return (c.user() == null ? orders.details(id) : own(c.user()).details(id))
+        .filter(details -> details.tax() != null)
+        .map(
+            details ->
+                tax(details.tax(), details.creditNotes().stream().map(CreditNote::tax).toList()))
+        .orElse(ResultFormat.NOTHING);
   }
 
   private static String tax(TaxBreakdown order, Collection<TaxBreakdown> refunds) {

@@ -2,6 +2,7 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
@@ -65,8 +66,8 @@ record DebtDriver(OrderingEngine engine, EntityNumbers numbers, Instant start) {
         account.amountDue(),
         account.writtenOff(),
         isListed(account.orderId(), reports::reversedOrders),
-        isListed(account.orderId(), reports::unpaidInvoices),
-        reports.waived(account.orderId()),
+        isListed(account.orderId(), page -> TestReads.openInvoices(engine, page)),
+        account.waived(),
         days);
   }
 

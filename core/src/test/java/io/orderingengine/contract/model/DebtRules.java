@@ -107,7 +107,9 @@ record DebtRules(ReferenceModel model, OrderRules orders, PaymentRules payments)
         due,
         isPursued ? 0 : due,
         isPursued && !order.is("PLACED"),
-        isPursued && order.is("PLACED") && unitsToShip(order) == 0,
+        isPursued
+            && order.is("PLACED")
+            && (order.firstShippedAt != null || unitsToShip(order) == 0),
         order.waivers.values().stream().mapToLong(Long::longValue).sum(),
         days);
   }

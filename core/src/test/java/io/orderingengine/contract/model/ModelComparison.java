@@ -38,7 +38,6 @@ final class ModelComparison {
   private final Supplier<StoreFixture> stores;
   private final BiFunction<Instant, Duration, ReferenceModel> models;
   private final Consumer<String> onResult;
-  private final boolean canReplaceKeys;
 
   /**
    * Creates a comparison.
@@ -53,16 +52,11 @@ final class ModelComparison {
     this.stores = stores;
     this.models = models;
     this.onResult = onResult;
-    try (StoreFixture fixture = stores.get()) {
-      canReplaceKeys = fixture.open().canReplaceKeys();
-    }
   }
 
   /** Omits the calls that need an optional feature which the store lacks. */
   private List<Call> supported(List<Call> calls) {
-    return calls.stream()
-        .filter(call -> canReplaceKeys || !(call instanceof Call.ChangeExternalId))
-        .toList();
+    return calls.stream().toList();
   }
 
   /** Returns the model's results for the calls, without using an engine. */

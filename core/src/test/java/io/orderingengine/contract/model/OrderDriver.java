@@ -1,5 +1,7 @@
 package io.orderingengine.contract.model;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
+
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.model.EntityNumbers.Kind;
 import io.orderingengine.coupon.CouponId;
@@ -149,15 +151,17 @@ final class OrderDriver {
     List<ReturnedItem> items = c.items().stream().map(this::returned).toList();
     return EngineDriver.keyed(
         c.key(),
-        () -> orders.refundItems(order, items),
-        key -> orders.refundItems(order, items, key));
+        () -> orders.grantRefund(order, NewRefund.empty().items(items), newKey()),
+        key -> orders.grantRefund(order, NewRefund.empty().items(items), key));
   }
 
   Outcome<Refund> refund(Call.RefundMoney c) {
     OrderId order = id(c.order());
     Money amount = Money.of(c.amount());
     return EngineDriver.keyed(
-        c.key(), () -> orders.refund(order, amount), key -> orders.refund(order, amount, key));
+        c.key(),
+        () -> orders.refundGoodwill(order, amount),
+        key -> orders.refundGoodwill(order, amount, key));
   }
 
   Outcome<Refund> refund(Call.GrantRefund c) {

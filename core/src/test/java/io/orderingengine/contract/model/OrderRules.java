@@ -23,11 +23,8 @@ final class OrderRules {
    * customer.
    */
   String pay(Order order) {
-    if (payments.isReversed(order)) {
-      return take(order, 0, payments.due(order));
-    }
-    return order.isOpen(model)
-        ? take(order, payments.entitled(order), 0)
+    return payments.isReversed(order) || order.isOpen(model)
+        ? pay(order, Long.MAX_VALUE)
         : ResultFormat.rejection("NOT_PAYABLE", order.id, order.status);
   }
 

@@ -445,6 +445,10 @@ final class PaymentRules {
   /** Returns the expected result of {@link Call.FindAmounts} for an order. */
   String money(Order order) {
     return ResultFormat.line(
-        "money", due(order), model.totalRefunds(order), owed(order), isRefunded(order));
+        "money",
+        due(order),
+        order.is("CANCELLED") && order.paidAt != null ? order.amount() : model.totalRefunds(order),
+        owed(order),
+        isRefunded(order));
   }
 }

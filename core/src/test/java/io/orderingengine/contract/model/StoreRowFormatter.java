@@ -410,8 +410,15 @@ final class StoreRowFormatter {
           USER_ERASED ->
           Kind.USER;
       case PRODUCT_ADDED, PRODUCT_RENAMED -> Kind.PRODUCT;
-      case OPTION_ADDED, PRICE_CHANGED, STOCK_ADJUSTED, SALE_OPENED, SALE_CLOSED -> Kind.OPTION;
-      case COUPON_CREATED, COUPON_EXTENDED, COUPON_STOPPED -> Kind.COUPON;
+      case OPTION_ADDED,
+          PRICE_CHANGED,
+          STOCK_ADJUSTED,
+          PURCHASE_LIMIT_CHANGED,
+          SALE_OPENED,
+          SALE_CLOSED ->
+          Kind.OPTION;
+      case COUPON_CREATED, COUPON_EXTENDED, COUPON_RENAMED, COUPON_END_CHANGED, COUPON_STOPPED ->
+          Kind.COUPON;
       case COUPON_ISSUED -> Kind.ISSUED;
       case ORDER_PLACED,
           ORDER_PAID,
@@ -427,6 +434,8 @@ final class StoreRowFormatter {
           ORDER_RELEASED,
           ORDER_METADATA_CHANGED,
           ORDER_MONEY_CHANGED,
+          ORDER_COUPON_RETURNED,
+          ORDER_DEADLINE_CHANGED,
           ORDER_ACCEPTED ->
           Kind.ORDER;
     };

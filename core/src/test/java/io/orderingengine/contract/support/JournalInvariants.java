@@ -61,12 +61,12 @@ public final class JournalInvariants {
       BalanceTotals owed = Objects.requireNonNull(balances.get(day.date()));
       assertThat(
               List.of(
-                  sum(own, JournalLine::netSales),
+                  sum(own, JournalLine::revenue),
                   sum(own, JournalLine::tax),
                   sum(own, JournalLine::balances)))
-          .as("net sales, tax and balances of %s in %s", day.date(), own)
+          .as("revenue, tax and balances of %s in %s", day.date(), own)
           .containsExactly(
-              day.totals().net().total(),
+              day.totals().revenue().total(),
               sum(taxes.getOrDefault(day.date(), List.of()), TaxTotals::tax),
               owed.closing().minus(owed.opening()));
     }
@@ -80,13 +80,14 @@ public final class JournalInvariants {
     OrderAccount account = engine.orders().account(order.id()).orElseThrow();
     Money pending = sum(engine.payments().pendingRefunds(order.id()), PendingRefund::amount);
     Money held = order.heldFromBalance().plus(order.heldFromProviders());
-    Money unsold = order.status() == OrderStatus.PLACED ? held.minus(account.net()) : Money.ZERO;
+    Money unsold =
+        order.status() == OrderStatus.PLACED ? held.minus(account.revenue()) : Money.ZERO;
     assertThat(sum(lines, JournalLine::heldByOrders))
         .as("held by order=%s, in %s", order.id(), lines)
         .isEqualTo(pending.plus(unsold).plus(early(engine.payments().history(order.id()))));
-    assertThat(sum(lines, JournalLine::netSales))
+    assertThat(sum(lines, JournalLine::revenue))
         .as("net of order=%s, in %s", order.id(), lines)
-        .isEqualTo(account.net());
+        .isEqualTo(account.revenue());
   }
 
   /** Returns the events that still wait for their payment, or for their chargeback. */

@@ -64,14 +64,15 @@ public final class SalesInvariants {
     boolean isUnpaid = order.status() == OrderStatus.PLACED;
     boolean stands =
         order.status() == OrderStatus.PAID
-            || (isUnpaid && !engine.orders().shipments(order.id()).isEmpty());
+            || (isUnpaid
+                && !engine.orders().details(order.id()).orElseThrow().shipments().isEmpty());
     assertThat(sum(own, Invoice::gross))
         .as("the documents of %s: %s", order, own)
         .isEqualTo(stands ? order.paymentAmount().minus(order.refundedAmount()) : Money.ZERO);
     assertThat(isOpen)
         .as("whether the invoice of %s is open", order)
         .isEqualTo(
-            stands
+            (stands || order.items().stream().allMatch(item -> item.toShip() == 0))
                 && isUnpaid
                 && order.expiresAt() == null
                 && engine.orders().account(order.id()).orElseThrow().outstanding().isPositive());

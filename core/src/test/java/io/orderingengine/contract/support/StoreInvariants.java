@@ -16,7 +16,6 @@ import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.RepaymentRow;
 import io.orderingengine.spi.Row;
-import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.WriteOffRow;
@@ -43,16 +42,6 @@ public final class StoreInvariants {
     assertThat(engine.audit().drifts()).as("inconsistent rows").isEmpty();
     ClosedMarkInvariant.assertHolds(engine, store);
     assertEvents(store.queries());
-    assertRefundPartsAreMarked(store.queries());
-  }
-
-  /** The previous release relies on the setting, or it could refund a reduction again. */
-  private static void assertRefundPartsAreMarked(StoreQueries queries) {
-    if (!queries.chunk(Table.REFUND_PARTS, 0, 1).isEmpty()) {
-      assertThat(queries.find(Table.SETTINGS, SettingRow.REFUND_PARTS))
-          .as("the setting of a shop with refund parts")
-          .isNotNull();
-    }
   }
 
   /** Returns all rows of a table. */

@@ -1,13 +1,11 @@
 package io.orderingengine.contract.support;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Changes;
-import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.OutsidePaymentRow;
 import io.orderingengine.spi.RepaymentRow;
@@ -86,28 +84,6 @@ public final class StoredPayments {
         refund(store, refundId),
         List.of(),
         Map.of("claimed_until", until, "retry_at", until));
-  }
-
-  /**
-   * Pays an order by card without inserting the setting "refund tracking", as in an imported shop.
-   *
-   * @param settings the settings of the shop's engine, without a refund handler
-   */
-  public static Order payWithoutTracking(
-      OrderingEngineBuilder settings, OrderingStore store, OrderId order, String paymentId) {
-    var withoutSettings =
-        new ForwardingStore(store) {
-          @Override
-          public void commit(Changes changes) {
-            super.commit(changes.withoutInserts(Table.SETTINGS));
-          }
-
-          @Override
-          public void close() {}
-        };
-    try (OrderingEngine engine = settings.store(withoutSettings).build()) {
-      return TestPayments.payByCard(engine, order, paymentId);
-    }
   }
 
   private static RepaymentRow refund(OrderingStore store, long id) {

@@ -47,7 +47,9 @@ record WalletChecks(Wallet wallet, OrderingEngine engine, WalletModel model) {
         .as("state, amount due, pending payouts and collected amount")
         .containsExactly(topUp.state, due, topUp.pending, topUp.collected);
     OrderAccount account = engine.orders().account(topUp.id).orElseThrow();
-    assertThat(List.of(account.sales(), account.storeCredit(), account.net(), account.writtenOff()))
+    assertThat(
+            List.of(
+                account.sales(), account.storeCredit(), account.revenue(), account.writtenOff()))
         .as("sales, store credit, net and written off")
         .map(Money::amount)
         .containsExactly(0L, 0L, -topUp.debt(), topUp.isWrittenOff ? topUp.debt() : 0);
@@ -82,7 +84,7 @@ record WalletChecks(Wallet wallet, OrderingEngine engine, WalletModel model) {
     LocalDate last = FIRST_DAY.plusDays(wallet.closedDays.size() - 1);
     PeriodTotals totals = engine.reports().totals(FIRST_DAY, last, UTC);
     assertThat(totals.days()).as("closed days").map(DayTotals::totals).isEqualTo(wallet.closedDays);
-    assertThat(totals.total().net().total()).isEqualTo(Money.of(model.spent - debts));
+    assertThat(totals.total().revenue().total()).isEqualTo(Money.of(model.spent - debts));
     BalanceTotals balances = engine.reports().balances(FIRST_DAY, last, UTC).total();
     assertThat(List.of(balances.topUps(), balances.withdrawals(), balances.storeCredit()))
         .map(Money::amount)

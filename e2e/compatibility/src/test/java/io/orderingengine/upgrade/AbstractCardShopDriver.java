@@ -1,10 +1,13 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
+
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -80,7 +83,8 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
 
   @Override
   public void refund(long order, long amount) {
-    engine.orders().refund(OrderId.of(order), Money.of(amount)).orElseThrow();
+    RenamedCalls.refundGoodwill(engine.orders(), OrderId.of(order), Money.of(amount), newKey())
+        .orElseThrow();
   }
 
   @Override
@@ -96,7 +100,8 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   @Override
   public void refundUnit(long order, long option) {
     var unit = ReturnedItem.toStock(ProductOptionId.of(option), 1);
-    engine.orders().refundItems(OrderId.of(order), List.of(unit)).orElseThrow();
+    RenamedCalls.refundItems(engine.orders(), OrderId.of(order), List.of(unit), newKey())
+        .orElseThrow();
   }
 
   @Override
@@ -147,7 +152,7 @@ abstract class AbstractCardShopDriver implements CardShopDriver {
   @Override
   public void voidLastShipment(long order) {
     OrderId id = OrderId.of(order);
-    var shipments = engine.orders().shipments(id);
+    var shipments = RenamedCalls.shipments(engine.orders(), id);
     engine.orders().voidShipment(id, shipments.get(shipments.size() - 1).id()).orElseThrow();
   }
 

@@ -1,5 +1,6 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -7,6 +8,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
@@ -199,7 +201,7 @@ class AfterSalesAfterUpgradeTest {
           .exchange(order, ReturnedItem.toStock(medium, 1), large, "exchange " + id)
           .orElseThrow();
     } else if (kind == Kind.CREDITED) {
-      orders.asStoreCredit().refund(order, PART).orElseThrow();
+      RenamedCalls.refundGoodwill(orders.asStoreCredit(), order, PART, newKey()).orElseThrow();
     }
     return id;
   }
@@ -236,7 +238,7 @@ class AfterSalesAfterUpgradeTest {
     assertThat(current().refundableAmount()).isEqualTo(Money.ZERO);
     assertThat(engine.balances().find(user).orElseThrow().amount())
         .isEqualTo(kind == Kind.CREDITED ? PART : Money.ZERO);
-    assertThat(orders.account(order).orElseThrow().net()).isEqualTo(Money.ZERO);
+    assertThat(orders.account(order).orElseThrow().revenue()).isEqualTo(Money.ZERO);
     assertThat(newer.history(order.value()).toString()).doesNotContain("UNEXPLAINED");
     for (ProductOptionId option : List.of(medium, large)) {
       assertThat(engine.catalog().stockLevel(option)).contains(new StockLevel(option, 5, 0, 5, 0));

@@ -12,6 +12,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.SalesInvariants;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
@@ -45,16 +46,16 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
-/** Tests holds, terms and the items' tax beside the previous release, and in stored dumps. */
+/** Tests holds, terms and the items' tax in the rows of schema version 15, and in stored dumps. */
 @Tag("everything")
 class BackOfficeAfterUpgradeTest {
   private static final Path DUMPS = Path.of("released", "v16", "back-office");
   private static final LocalDate DAY = LocalDate.of(2026, 3, 1);
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
-  void ordersThatThePreviousReleasePlacesOrRepricesHaveTheirItemsTax(DatabaseKind kind) {
+  void ordersThatVersion15PlacesOrRepricesHaveTheirItemsTax(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
-    Release.PREVIOUS.run(Sell.class, database);
+    Release.VERSION_15.run(Sell.class, database);
 
     try (OrderingEngine engine = Shop.open(database)) {
       CouponId half = engine.coupons().create(NewCoupon.percent(50, 1)).orElseThrow().id();
@@ -62,8 +63,8 @@ class BackOfficeAfterUpgradeTest {
       OrderId invoice =
           engine.orders().place(Shop.cart(engine).externalId("invoice")).orElseThrow().id();
       engine.orders().acceptOnTerms(invoice, 30).orElseThrow();
-      Release.PREVIOUS.run(Sell.class, database);
-      Release.PREVIOUS.run(FinishOrders.class, database);
+      Release.VERSION_15.run(Sell.class, database);
+      Release.VERSION_15.run(FinishOrders.class, database);
 
       ProductSales sales = engine.reports().salesByProduct(DAY, DAY, UTC);
       assertThat(sales.options().values())
@@ -88,7 +89,7 @@ class BackOfficeAfterUpgradeTest {
     try (OrderingEngine engine = Shop.open(database)) {
       Order held = engine.orders().findByExternalId("held").orElseThrow();
       OrderId invoice = engine.orders().findByExternalId("invoice").orElseThrow().id();
-      long waiver = engine.orders().refunds(invoice).get(0).id();
+      long waiver = TestReads.creditNotes(engine, invoice).get(0).id();
 
       assertThat(held.state()).isEqualTo(OrderState.ON_HOLD);
       assertThat(held.holds()).containsExactly("address", "review");

@@ -8,6 +8,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.Coupons;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -135,9 +136,9 @@ class KeysAfterUpgradeTest {
       call("ship rest", key -> orders.ship(order, lastShipment(), key));
       List<ReturnedItem> intact = List.of(ReturnedItem.toStock(mug, 1));
       List<ReturnedItem> broken = List.of(ReturnedItem.discarded(mug, 1).keep(TEN));
-      call("refund intact", key -> orders.refundItems(order, intact, key));
-      call("refund broken", key -> orders.refundItems(order, broken, key));
-      call("refund", key -> orders.refund(order, TEN, key));
+      call("refund intact", key -> RenamedCalls.refundItems(orders, order, intact, key));
+      call("refund broken", key -> RenamedCalls.refundItems(orders, order, broken, key));
+      call("refund", key -> RenamedCalls.refundGoodwill(orders, order, TEN, key));
     }
 
     NewShipment lastShipment() {

@@ -1,5 +1,6 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static io.orderingengine.payment.PaymentEvent.received;
 import static io.orderingengine.payment.PaymentEvent.refunded;
 import static io.orderingengine.payment.PaymentEvent.reversed;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -86,7 +88,7 @@ class LedgerAuditTest {
       for (String id : orders) {
         OrderId order = OrderId.of(Long.parseLong(id));
         engine.orders().acceptUnpaid(order).orElseThrow();
-        engine.orders().refund(order, Money.of(50)).orElseThrow();
+        RenamedCalls.refundGoodwill(engine.orders(), order, Money.of(50), newKey()).orElseThrow();
         assertThat(engine.audit().drifts()).as("after a refund of order %s", id).isEmpty();
       }
     }
@@ -124,7 +126,8 @@ class LedgerAuditTest {
       engine.orders().pay(orders.get(2)).orElseThrow();
       record(engine, orders.get(3), received("Invoice #" + orders.get(3).value(), Money.of(700)));
       record(engine, orders.get(3), received("rest", Money.of(300)));
-      engine.orders().refund(orders.get(3), Money.of(300)).orElseThrow();
+      RenamedCalls.refundGoodwill(engine.orders(), orders.get(3), Money.of(300), newKey())
+          .orElseThrow();
     }
 
     private static void record(OrderingEngine engine, OrderId order, PaymentEvent event) {

@@ -1,8 +1,11 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
+
 import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.jdbi.imports.ShopImport;
 import io.orderingengine.jdbi.imports.StockTaken;
 import io.orderingengine.order.Checkout;
@@ -76,11 +79,13 @@ public final class PaymentsApiShopDriver extends AbstractCardShopDriver {
     Orders orders = engine.orders().withReason("exchange");
     Order old = orders.find(OrderId.of(order)).orElseThrow();
     Money price = Money.of(PRICE);
-    orders
-        .refundItems(
-            old.id(), List.of(ReturnedItem.toStock(old.items().get(0).optionId(), 1).keep(price)))
+    RenamedCalls.refundItems(
+            orders,
+            old.id(),
+            List.of(ReturnedItem.toStock(old.items().get(0).optionId(), 1).keep(price)),
+            newKey())
         .orElseThrow();
-    orders.refund(old.id(), price).orElseThrow();
+    RenamedCalls.refundGoodwill(orders, old.id(), price, newKey()).orElseThrow();
     long refund = engine.payments().pendingRefunds(old.id()).get(0).id();
     engine.payments().recordManualRefund(refund).orElseThrow();
     engine.balances().topUp(old.userId(), price).orElseThrow();

@@ -1,11 +1,13 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -108,10 +110,11 @@ class ReductionsAfterUpgradeTest {
             .forEach(
                 (name, units) -> {
                   Order order = orders.findByExternalId(name).orElseThrow();
-                  orders
-                      .refundItems(
+                  RenamedCalls.refundItems(
+                          orders,
                           order.id(),
-                          List.of(ReturnedItem.toStock(order.items().get(0).optionId(), units)))
+                          List.of(ReturnedItem.toStock(order.items().get(0).optionId(), units)),
+                          newKey())
                       .orElseThrow();
                 });
         return List.of();

@@ -1,7 +1,9 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SampleShopData;
@@ -45,7 +47,10 @@ class RefundsAfterUpgradeTest {
     DataSource database = DatabaseKind.H2.newDatabase();
     long order = chargedBackByVersion5(database, earlier);
     try (var shop = new PaymentsApiShopDriver(database, clock)) {
-      Refund refund = shop.engine.orders().refund(OrderId.of(order), Money.of(200)).orElseThrow();
+      Refund refund =
+          RenamedCalls.refundGoodwill(
+                  shop.engine.orders(), OrderId.of(order), Money.of(200), newKey())
+              .orElseThrow();
 
       assertThat(shop.pendingRefundAmount(order)).isEqualTo(pending);
       assertThat(refund.alreadyReturned()).isEqualTo(Money.of(alreadyReturned));
@@ -112,7 +117,9 @@ class RefundsAfterUpgradeTest {
     List<String> orders = Release.VERSION_6.run(LedgerAuditTest.OutdatedLedgers.class, database);
     OrderId order = OrderId.of(Long.parseLong(orders.get(2)));
     try (var shop = new PaymentsApiShopDriver(database, clock)) {
-      Refund refund = shop.engine.orders().refund(order, Money.of(amount)).orElseThrow();
+      Refund refund =
+          RenamedCalls.refundGoodwill(shop.engine.orders(), order, Money.of(amount), newKey())
+              .orElseThrow();
 
       UserId ada = shop.engine.orders().find(order).orElseThrow().userId();
       assertThat(shop.engine.balances().find(ada).orElseThrow().amount())

@@ -23,7 +23,8 @@ enum Release {
   VERSION_12("v12"),
   VERSION_13("v13"),
   VERSION_14("v14"),
-  PREVIOUS("v15");
+  VERSION_15("v15"),
+  PREVIOUS("v16");
 
   /** The folder in {@code released} that holds the jars. */
   final String folder;
@@ -32,7 +33,7 @@ enum Release {
     this.folder = folder;
   }
 
-  /** Starts a shop. The previous release has its default settings, and older ones track refunds. */
+  /** Starts a shop that tracks refunds. */
   CardShopDriver start(DataSource database, Clock clock) {
     return start(database, clock, this != PREVIOUS);
   }

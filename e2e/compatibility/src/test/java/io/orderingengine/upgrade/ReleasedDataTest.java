@@ -1,5 +1,6 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -8,6 +9,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.books.ChargesInvariants;
 import io.orderingengine.contract.books.OrderHistoryInvariants;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.contract.support.SalesInvariants;
 import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.jdbi.JdbiStore;
@@ -229,7 +231,7 @@ class ReleasedDataTest {
           .isEqualTo(2);
       Order order = engine.orders().checkout(Checkout.by(kim.id()).item(red, 2)).orElseThrow();
       List<ReturnedItem> one = List.of(ReturnedItem.toStock(red, 1));
-      engine.orders().refundItems(order.id(), one).orElseThrow();
+      RenamedCalls.refundItems(engine.orders(), order.id(), one, newKey()).orElseThrow();
       assertThat(engine.catalog().findOption(red).orElseThrow().stock()).isEqualTo(100 - 2 - 1);
       assertThat(engine.catalog().bestSellers(Duration.ofDays(1), 10)).isNotEmpty();
       assertThat(engine.audit().drifts()).isEmpty();

@@ -104,24 +104,6 @@ class RollingUpgradeTest {
   }
 
   /**
-   * Without the setting that the first payment stores, the previous release counts refunds as sent.
-   */
-  @OnEachDatabase(
-      value = {H2, POSTGRESQL, MARIADB, MYSQL},
-      soakOnly = {MARIADB, MYSQL})
-  void previousReleaseWithoutHandlerKeepsRefundsPendingAfterFirstPayment(DatabaseKind kind) {
-    startBoth(kind);
-    long order = paidOrder(newer);
-
-    older.refund(order, 300);
-
-    assertThat(newer.pendingRefundAmount(order)).isEqualTo(300);
-    assertAmounts(order, 0, 300);
-    assertSettled(order, PRICE - 300, 300);
-    assertAuditsAreClean();
-  }
-
-  /**
    * Runs all cases in one database, because creating a database takes longer than all cases
    * together.
    */
@@ -168,7 +150,7 @@ class RollingUpgradeTest {
 
     DocumentedRepair.STOP_OLDER_VERSIONS.run(tables);
 
-    assertThatThrownBy(() -> Release.VERSION_14.start(tables, clock))
+    assertThatThrownBy(() -> Release.VERSION_15.start(tables, clock))
         .hasStackTraceContaining("use a newer library");
     older = started(Release.PREVIOUS.start(tables, clock));
     newer = started(new PaymentsApiShopDriver(tables, clock));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.RenamedCalls;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SampleShopData;
@@ -48,7 +49,7 @@ class ShipmentsAfterUpgradeTest {
       assertThat(catalog.setStockOnHand(mug, 9, shipped.minusSeconds(60)).orElseThrow().onHand())
           .isEqualTo(8);
 
-      List<Shipment> shipments = orders.shipments(order);
+      List<Shipment> shipments = RenamedCalls.shipments(orders, order);
       assertThat(shipments).extracting(Shipment::createdAt).containsExactly(shipped);
       Order voided =
           orders.withReason("mistake").voidShipment(order, shipments.get(0).id()).orElseThrow();

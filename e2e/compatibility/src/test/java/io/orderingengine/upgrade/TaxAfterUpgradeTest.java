@@ -1,16 +1,20 @@
 package io.orderingengine.upgrade;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.audit.Drift;
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.contract.support.RenamedCalls;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -70,7 +74,7 @@ class TaxAfterUpgradeTest {
 
       Release.VERSION_11.run(ChangeOrders.class, database);
 
-      assertThat(engine.orders().taxes(List.of(paid)).get(paid).refunds().values())
+      assertThat(TestReads.creditNotes(engine, paid).stream().map(CreditNote::tax))
           .extracting(TaxBreakdown::tax)
           .containsExactly(Money.of(200));
       assertThat(engine.audit().drifts())
@@ -145,7 +149,7 @@ class TaxAfterUpgradeTest {
         Order order =
             orders.pay(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
         ReturnedItem one = ReturnedItem.toStock(order.items().get(0).optionId(), 1);
-        orders.refundItems(order.id(), List.of(one)).orElseThrow();
+        RenamedCalls.refundItems(orders, order.id(), List.of(one), newKey()).orElseThrow();
         return List.of();
       }
     }
@@ -159,7 +163,7 @@ class TaxAfterUpgradeTest {
         Orders orders = engine.orders();
         Order paid = orders.findByExternalId("paid").orElseThrow();
         ReturnedItem one = ReturnedItem.toStock(paid.items().get(0).optionId(), 1);
-        orders.refundItems(paid.id(), List.of(one)).orElseThrow();
+        RenamedCalls.refundItems(orders, paid.id(), List.of(one), newKey()).orElseThrow();
         orders.removeCoupon(orders.findByExternalId("unpaid").orElseThrow().id()).orElseThrow();
         return List.of();
       }

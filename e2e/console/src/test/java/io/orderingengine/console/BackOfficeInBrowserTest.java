@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
@@ -71,7 +73,10 @@ final class BackOfficeInBrowserTest {
         if (random.nextInt(12) == 0) {
           engine
               .orders()
-              .refundItems(order.id(), List.of(ReturnedItem.toStock(option, 1)))
+              .grantRefund(
+                  order.id(),
+                  NewRefund.empty().item(ReturnedItem.toStock(option, 1)),
+                  UUID.randomUUID().toString())
               .orElseThrow();
         }
       }

@@ -9,6 +9,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -31,6 +32,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -193,7 +195,10 @@ final class BulkCancellationBenchmark {
     orders.ship(id, NewShipment.ofRest(), "parcel").orElseThrow();
     orders.exchange(id, ReturnedItem.discarded(option, 1), option, "broken").orElseThrow();
     var returned = List.of(ReturnedItem.toStock(option, 1).fromCustomer());
-    orders.asStoreCredit().refundItems(id, returned).orElseThrow();
+    orders
+        .asStoreCredit()
+        .grantRefund(id, NewRefund.empty().items(returned), UUID.randomUUID().toString())
+        .orElseThrow();
 
     time(visit, "find?of=order&q=" + id, "Ada");
     time(visit, "find?of=customer&q=" + customer, "Ada");

@@ -58,7 +58,7 @@ final class ConsoleInBrowserTest {
     Order order = orders.place(cart).orElseThrow();
     PaymentEvent received = PaymentEvent.received("ch_" + "3PqT".repeat(12), order.toPay());
     visit.engine().payments().record(order.id(), received).orElseThrow();
-    orders.refund(order.id(), Money.of(3_000)).orElseThrow();
+    orders.refundGoodwill(order.id(), Money.of(3_000)).orElseThrow();
     return orders.cancel(order.id()).orElseThrow();
   }
 
@@ -82,7 +82,7 @@ final class ConsoleInBrowserTest {
   void everyPageFitsDesktopAndPhoneInBothLanguages() throws IOException {
     try (var visit = new ConsoleVisit("/ordering-engine")) {
       Order paid = visit.engine().orders().checkout(cart(visit)).orElseThrow();
-      visit.engine().orders().refund(paid.id(), Money.of(100)).orElseThrow();
+      visit.engine().orders().refundGoodwill(paid.id(), Money.of(100)).orElseThrow();
       ProductOptionId option = paid.items().get(0).optionId();
       Map<String, String> pages =
           new HashMap<>(

@@ -9,6 +9,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -124,7 +126,11 @@ final class OrderPageInBrowserTest {
     ship(id, "1Z999AA10123456791");
     Orders byKim = engine.orders().withReason("kim (console): ticket 4711");
     byKim.exchange(id, ReturnedItem.toStock(medium, 1), large, id + "/size").orElseThrow();
-    byKim.asStoreCredit().refundItems(id, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    byKim
+        .asStoreCredit()
+        .grantRefund(
+            id, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), UUID.randomUUID().toString())
+        .orElseThrow();
     return id;
   }
 
@@ -305,7 +311,13 @@ final class OrderPageInBrowserTest {
                     .addDiscount(Money.of(12_000_000))
                     .addFee(Money.of(4_000_000))
                     .tax(TaxRates.percentAdded(19)));
-    engine.orders().refundItems(id, List.of(ReturnedItem.toStock(option, 3))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(
+            id,
+            NewRefund.empty().item(ReturnedItem.toStock(option, 3)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
     engine
         .payments()
         .record(id, PaymentEvent.reversed("pi_3Qx" + id, "dispute", Money.of(1_500_000)))

@@ -143,7 +143,7 @@ final class RecordLabelInBrowserTest {
       visit.emulateLanguage("en");
     }
     assertThat(orders)
-        .map(id -> engine.orders().shipments(id).get(0).reference())
+        .map(id -> engine.orders().details(id).orElseThrow().shipments().get(0).reference())
         .containsExactly("1Z-1", "1Z-2", "1Z-3");
   }
 

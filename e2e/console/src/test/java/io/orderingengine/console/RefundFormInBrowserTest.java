@@ -241,7 +241,7 @@ final class RefundFormInBrowserTest {
   void returnFeeAmountAndCreditFitAPhone(String language) throws IOException {
     Order order = teas(1);
     engine.orders().ship(order.id()).orElseThrow();
-    engine.orders().asStoreCredit().refund(order.id(), Money.of(500)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order.id(), Money.of(500)).orElseThrow();
     visit.emulateLanguage(language);
     visit.emulateScreen(375, "light");
 

@@ -69,7 +69,9 @@ final class ShippingDayInBrowserTest {
   }
 
   private List<String> numbersOf(OrderId id) {
-    return orders.shipments(id).stream().map(parcel -> "" + parcel.reference()).toList();
+    return orders.details(id).orElseThrow().shipments().stream()
+        .map(parcel -> "" + parcel.reference())
+        .toList();
   }
 
   private long shipped() {

@@ -186,7 +186,7 @@ final class SupportTasksInBrowserTest {
         },
         "Price reduction: Shirt, S");
 
-    assertThat(engine.orders().refunds(order.id())).hasSize(1);
+    assertThat(engine.orders().details(order.id()).orElseThrow().creditNotes()).hasSize(1);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.orderingengine.engine;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static io.orderingengine.payment.PaymentEvent.received;
 import static io.orderingengine.payment.PaymentEvent.refundFailed;
 import static io.orderingengine.payment.PaymentEvent.refunded;
@@ -110,7 +111,7 @@ final class AuditFixture {
   }
 
   private OrderId refund(OrderId order, long amount) {
-    orders.refund(order, Money.of(amount)).orElseThrow();
+    orders.refundGoodwill(order, Money.of(amount)).orElseThrow();
     return order;
   }
 
@@ -126,7 +127,7 @@ final class AuditFixture {
     orders.pay(order).orElseThrow();
     orders.ship(order).orElseThrow();
     ReturnedItem item = ReturnedItem.toStock(mug, 1).keep(Money.of(30));
-    orders.refundItems(order, List.of(item)).orElseThrow();
+    orders.grantRefund(order, NewRefund.empty().item(item), newKey()).orElseThrow();
     orders.cancel(orders.checkout(cart()).orElseThrow().id()).orElseThrow();
 
     ProductOptionId limited = option(10);
@@ -139,7 +140,9 @@ final class AuditFixture {
     refund(record(points, received("points", Money.of(600))), 700);
     orders.payFromBalance(place(cart().fromBalance(Money.of(100))), Money.of(200)).orElseThrow();
     OrderId onAccount = orders.acceptUnpaid(place(cart())).orElseThrow().id();
-    orders.refundItems(onAccount, List.of(ReturnedItem.discarded(mug, 1))).orElseThrow();
+    orders
+        .grantRefund(onAccount, NewRefund.empty().item(ReturnedItem.discarded(mug, 1)), newKey())
+        .orElseThrow();
     record(place(cart()), received("part", Money.of(300)));
     orders.cancel(record(place(cart()), received("abandoned", Money.of(300)))).orElseThrow();
     record(paid("first"), received("second", Money.of(1_000)));
@@ -196,7 +199,10 @@ final class AuditFixture {
     orders.ship(order, NewShipment.of(plate, 2), "first").orElseThrow();
     Shipment mistake = orders.ship(order, NewShipment.of(plate, 1), "second").orElseThrow();
     orders.voidShipment(order, mistake.id()).orElseThrow();
-    orders.refundItems(order, List.of(ReturnedItem.toStock(plate, 1).fromCustomer())).orElseThrow();
+    orders
+        .grantRefund(
+            order, NewRefund.empty().item(ReturnedItem.toStock(plate, 1).fromCustomer()), newKey())
+        .orElseThrow();
   }
 
   private void countStock() {
@@ -222,7 +228,7 @@ final class AuditFixture {
   }
 
   private void creditExchangeAndClaim() {
-    orders.asStoreCredit().refund(paid("credited"), Money.of(300)).orElseThrow();
+    orders.asStoreCredit().refundGoodwill(paid("credited"), Money.of(300)).orElseThrow();
     orders
         .exchange(paid("exchanged"), ReturnedItem.toStock(mug, 2), option(10), "size")
         .orElseThrow();

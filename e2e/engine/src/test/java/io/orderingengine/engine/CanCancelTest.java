@@ -1,9 +1,11 @@
 package io.orderingengine.engine;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -18,7 +20,6 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,7 @@ class CanCancelTest {
   }
 
   private Outcome<?> run(Step step, OrderId id) {
-    String key = UUID.randomUUID().toString();
+    String key = newKey();
     ReturnedItem one = ReturnedItem.toStock(mug, 1);
     return switch (step) {
       case PAY -> orders.pay(id);
@@ -108,8 +109,12 @@ class CanCancelTest {
       case SHIP_REST -> orders.ship(id);
       case VOID_LAST_SHIPMENT ->
           orders.voidShipment(
-              id, orders.shipments(id).stream().mapToLong(Shipment::id).max().orElse(1));
-      case REFUND_ONE -> orders.refundItems(id, List.of(one));
+              id,
+              orders.details(id).orElseThrow().shipments().stream()
+                  .mapToLong(Shipment::id)
+                  .max()
+                  .orElse(1));
+      case REFUND_ONE -> orders.grantRefund(id, NewRefund.empty().item(one), newKey());
       case EXCHANGE_ONE -> orders.exchange(id, one, mug, key);
       case RETURN_UNPAID -> orders.returnUnpaid(id);
       case CANCEL -> orders.cancel(id);

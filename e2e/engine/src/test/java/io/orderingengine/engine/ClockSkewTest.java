@@ -1,5 +1,6 @@
 package io.orderingengine.engine;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -8,6 +9,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -73,7 +75,11 @@ final class ClockSkewTest {
     ahead.payments().record(invoice, PaymentEvent.received("bank", Money.of(1_500))).orElseThrow();
 
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
-    behind.orders().asStoreCredit().refundItems(invoice, one).orElseThrow();
+    behind
+        .orders()
+        .asStoreCredit()
+        .grantRefund(invoice, NewRefund.empty().items(one), newKey())
+        .orElseThrow();
 
     OrderAccount account = ahead.orders().account(invoice).orElseThrow();
     assertThat(account.refunds()).isEqualTo(Money.of(500));

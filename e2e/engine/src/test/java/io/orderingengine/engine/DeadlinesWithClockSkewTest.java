@@ -129,7 +129,7 @@ final class DeadlinesWithClockSkewTest {
   private OrderId withPendingRefund() {
     OrderId order = place();
     correct.payments().record(order, PaymentEvent.received("card", PRICE)).orElseThrow();
-    correct.orders().refund(order, Money.of(1)).orElseThrow();
+    correct.orders().refundGoodwill(order, Money.of(1)).orElseThrow();
     return order;
   }
 

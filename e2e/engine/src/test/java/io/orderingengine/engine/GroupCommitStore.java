@@ -21,11 +21,6 @@ final class GroupCommitStore extends ForwardingStore {
   }
 
   @Override
-  public boolean canReplaceKeys() {
-    return store().canReplaceKeys();
-  }
-
-  @Override
   public Grouping grouping() {
     return grouping;
   }

@@ -112,7 +112,7 @@ class GrowthTest {
         var instalment = PaymentEvent.received("card-" + i, Money.of(1));
         engine.payments().withReason("instalment").record(order, instalment).orElseThrow();
       }
-      engine.orders().refund(order, Money.of(1)).orElseThrow();
+      engine.orders().refundGoodwill(order, Money.of(1)).orElseThrow();
     }
 
     void returnAllItems(int items) {

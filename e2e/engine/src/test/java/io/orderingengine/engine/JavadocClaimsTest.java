@@ -1,5 +1,6 @@
 package io.orderingengine.engine;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -8,6 +9,7 @@ import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.order.AlreadyShipped;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -50,11 +52,6 @@ final class JavadocClaimsTest {
     return orders.place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow().id();
   }
 
-  private OrderId partlyPaid(String paymentId) {
-    PaymentEvent part = PaymentEvent.received(paymentId, Money.of(300));
-    return engine.payments().record(place(), part).orElseThrow().id();
-  }
-
   private void assertIdempotent(Supplier<Outcome<?>> command) {
     Object first = command.get().orElseThrow();
     assertThat(command.get()).isEqualTo(Outcome.accepted(first));
@@ -70,7 +67,9 @@ final class JavadocClaimsTest {
     assertIdempotent(() -> orders.acceptUnpaid(order));
     assertIdempotent(() -> orders.payFromBalance(order, Money.of(1_000)));
     assertIdempotent(() -> orders.ship(order));
-    orders.refundItems(order, List.of(ReturnedItem.toStock(mug.id(), 1))).orElseThrow();
+    orders
+        .grantRefund(order, NewRefund.empty().item(ReturnedItem.toStock(mug.id(), 1)), newKey())
+        .orElseThrow();
     assertIdempotent(() -> orders.returnCoupon(order));
     assertIdempotent(() -> catalog.rename(mug.productId(), "Cup"));
     assertIdempotent(() -> catalog.changeBrand(mug.productId(), "Apex"));
@@ -96,22 +95,6 @@ final class JavadocClaimsTest {
   }
 
   @Test
-  void payChargesFullPriceButPayFromBalanceChargesOnlyTheRemainder() {
-    OrderId whole = partlyPaid("first");
-    assertThat(orders.findByPaymentReference("first").orElseThrow().toPay())
-        .isEqualTo(Money.of(700));
-    orders.pay(whole).orElseThrow();
-    assertThat(shop.balance(ada)).isEqualTo(4_000);
-    assertThat(engine.payments().pendingRefunds(whole)).hasSize(1);
-
-    OrderId rest = partlyPaid("second");
-    assertThat(orders.payFromBalance(rest, Money.of(1_000)).orElseThrow().toPay())
-        .isEqualTo(Money.ZERO);
-    assertThat(shop.balance(ada)).isEqualTo(3_300);
-    assertThat(engine.payments().pendingRefunds(rest)).isEmpty();
-  }
-
-  @Test
   void orderIsFoundByReferenceOfLatePaymentOrEarlyRefund() {
     OrderId order = orders.cancel(place()).orElseThrow().id();
     engine.payments().record(order, PaymentEvent.received("late", Money.of(1_000))).orElseThrow();
@@ -124,16 +107,16 @@ final class JavadocClaimsTest {
   void withheldAmountIsReturnedByCancellationOrLaterRefund() {
     List<ReturnedItem> worn = List.of(ReturnedItem.toStock(mug.id(), 1).keep(Money.of(300)));
     OrderId waiting = orders.pay(place()).orElseThrow().id();
-    orders.refundItems(waiting, worn).orElseThrow();
+    orders.grantRefund(waiting, NewRefund.empty().items(worn), newKey()).orElseThrow();
     orders.cancel(waiting).orElseThrow();
     assertThat(shop.balance(ada)).isEqualTo(5_000);
 
     OrderId shipped = orders.pay(place()).orElseThrow().id();
     orders.ship(shipped).orElseThrow();
-    orders.refundItems(shipped, worn).orElseThrow();
+    orders.grantRefund(shipped, NewRefund.empty().items(worn), newKey()).orElseThrow();
     assertThat(orders.cancel(shipped).rejection()).containsInstanceOf(AlreadyShipped.class);
     assertThat(shop.balance(ada)).isEqualTo(4_700);
-    orders.refund(shipped, Money.of(300)).orElseThrow();
+    orders.refundGoodwill(shipped, Money.of(300)).orElseThrow();
     assertThat(shop.balance(ada)).isEqualTo(5_000);
   }
 }

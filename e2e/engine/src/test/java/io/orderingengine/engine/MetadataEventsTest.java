@@ -55,21 +55,8 @@ class MetadataEventsTest {
       assertThat(changeTwice(engine))
           .extracting(OrderingEvent::type, OrderingEvent::version, OrderingEvent::amount)
           .containsExactly(
-              tuple(EventType.ORDER_METADATA_CHANGED, 2L, 0L),
-              tuple(EventType.ORDER_METADATA_CHANGED, 3L, 0L));
-    }
-  }
-
-  @Test
-  void eventCanBeTurnedOff() {
-    try (OrderingEngine engine =
-        OrderingEngine.builder()
-            .manualMaintenance()
-            .store(InMemoryStore.create())
-            .events(true)
-            .metadataEvents(false)
-            .build()) {
-      assertThat(changeTwice(engine)).isEmpty();
+              tuple(EventType.ORDER_METADATA_CHANGED, 2L, null),
+              tuple(EventType.ORDER_METADATA_CHANGED, 3L, null));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.orderingengine.engine;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +14,7 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.spi.ForwardingStore;
@@ -64,13 +66,17 @@ class OutageTest {
               "cancel unpaid",
               shop -> shop.engine.orders().ifVersion(1).cancel(shop.placed).isAccepted()),
           Map.entry(
-              "refund", shop -> shop.engine.orders().refund(shop.paid, Money.of(1)).isAccepted()),
+              "refund",
+              shop -> shop.engine.orders().refundGoodwill(shop.paid, Money.of(1)).isAccepted()),
           Map.entry(
               "refund items",
               shop ->
                   shop.engine
                       .orders()
-                      .refundItems(shop.paid, List.of(ReturnedItem.toStock(shop.mug.id(), 1)))
+                      .grantRefund(
+                          shop.paid,
+                          NewRefund.empty().item(ReturnedItem.toStock(shop.mug.id(), 1)),
+                          newKey())
                       .isAccepted()),
           Map.entry("ship", shop -> shop.engine.orders().ship(shop.paid).isAccepted()),
           Map.entry("expire", Fixture::expires),

@@ -1,5 +1,6 @@
 package io.orderingengine.engine;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
@@ -8,6 +9,7 @@ import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.contract.support.StoredPayments;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -24,7 +26,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -104,8 +105,10 @@ class RandomPaymentsTest {
             case 4 -> orders.payFromBalance(order, amount);
             case 5 -> orders.pay(order);
             case 6 -> orders.acceptUnpaid(order);
-            case 7 -> orders.refund(order, amount);
-            case 8 -> orders.refundItems(order, List.of(ReturnedItem.toStock(mug, 1)));
+            case 7 -> orders.refundGoodwill(order, amount);
+            case 8 ->
+                orders.grantRefund(
+                    order, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), newKey());
             case 9 -> payments.record(order, chargeback(card, amount));
             case 10 ->
                 disputed.containsKey(card) || isNew(card)

@@ -7,7 +7,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
-import io.orderingengine.contract.support.StoredPayments;
+import io.orderingengine.contract.support.TestPayments;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
@@ -52,10 +52,9 @@ class RefundsWithoutHandlerTest {
         .id();
   }
 
-  /** Returns a paid order of a shop that lacks the setting "refund tracking". */
-  private OrderId paidWithoutTracking() {
+  private OrderId paid() {
     OrderId order = place();
-    return StoredPayments.payWithoutTracking(builder(), store, order, "pi_" + order).id();
+    return TestPayments.payByCard(plain, order, "pi_" + order).id();
   }
 
   private static void assertCancellationIsPending(OrderingEngine engine, OrderId order) {
@@ -67,8 +66,8 @@ class RefundsWithoutHandlerTest {
 
   @Test
   void engineWithHandlerSendsTheRefundsOfAllEngines() {
-    OrderId first = paidWithoutTracking();
-    OrderId second = paidWithoutTracking();
+    OrderId first = paid();
+    OrderId second = paid();
 
     OrderingEngine engine = builder().refundHandler(HANDLER).build();
 
@@ -79,7 +78,7 @@ class RefundsWithoutHandlerTest {
 
   @Test
   void handlerThatIsSetLaterSendsEarlierRefund() {
-    assertCancellationIsPending(plain, paidWithoutTracking());
+    assertCancellationIsPending(plain, paid());
 
     MaintenanceSettings.of(plain.maintenance()).refundHandler(HANDLER);
 

@@ -1,7 +1,10 @@
 package io.orderingengine.explorer;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
+
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -190,7 +193,8 @@ final class Clerk {
 
   private void refund(OrderId id, long units) {
     ReturnedItem item = ReturnedItem.toStock(shop.mug, units).fromCustomer();
-    shop.mustAccept(orders.refundItems(id, List.of(item)), "a return can be recorded");
+    shop.mustAccept(
+        orders.grantRefund(id, NewRefund.empty().item(item), newKey()), "a return can be recorded");
   }
 
   private void recordRefusal(long units) {

@@ -6,10 +6,13 @@ import static io.orderingengine.explorer.ShopAction.RETURN_ONE;
 import static io.orderingengine.explorer.ShopAction.SHIP_REST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.exception.StoreConflictException;
 import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.report.Charges;
@@ -66,7 +69,7 @@ class DefaultQueriesTest {
         .forEach(shop::perform);
 
     assertThat(shop.brokenRules).isEmpty();
-    assertThat(shop.engine.reports().unpaidInvoices(SmallShop.PAGE).items()).hasSize(1);
+    assertThat(TestReads.openInvoices(shop.engine, SmallShop.PAGE).items()).hasSize(1);
   }
 
   @Test
@@ -78,10 +81,10 @@ class DefaultQueriesTest {
     LocalDate today = LocalDate.ofInstant(shop.clock.instant(), ZoneOffset.UTC);
 
     assertThat(amount.amount()).isPositive();
-    assertThat(shop.orders.refunds(shop.id))
-        .singleElement()
-        .extracting(ItemizedRefund::lines, ItemizedRefund::unallocated)
-        .containsExactly(List.of(), amount);
+    assertThat(TestReads.creditNotes(shop.engine, shop.id))
+        .flatMap(CreditNote::lines)
+        .map(CreditNoteLine::type, CreditNoteLine::amount)
+        .containsExactly(tuple(CreditNoteLine.Type.ADJUSTMENT, amount));
     assertThat(shop.engine.reports().charges(today, today, ZoneOffset.UTC).get(today))
         .extracting(Charges::refunded, Charges::unallocated)
         .containsExactly(Money.ZERO, amount);
@@ -94,7 +97,7 @@ class DefaultQueriesTest {
     Stream.of(PAY_BY_CARD, SHIP_REST, RETURN_ONE).forEach(shop::perform);
     LocalDate today = LocalDate.ofInstant(shop.clock.instant(), ZoneOffset.UTC);
 
-    assertThat(shop.orders.taxes(List.of(shop.id))).isEmpty();
+    assertThat(shop.orders.details(shop.id).orElseThrow().tax()).isNull();
     assertThat(shop.engine.reports().taxes(today, today, ZoneOffset.UTC).total())
         .singleElement()
         .extracting(TaxTotals::percent, TaxTotals::sales, TaxTotals::refunds)
@@ -160,12 +163,10 @@ class DefaultQueriesTest {
     Reports reports = shop.engine.reports();
     return List.of(
         details,
-        shop.orders.refunds(shop.id),
-        shop.orders.taxes(List.of(shop.id)),
         reports.totals(day, day, ZoneOffset.UTC).total(),
         reports.taxes(day, day, ZoneOffset.UTC).total(),
         reports.charges(day, day, ZoneOffset.UTC),
-        reports.charges(List.of(shop.id)));
+        shop.orders.account(shop.id));
   }
 
   @Test

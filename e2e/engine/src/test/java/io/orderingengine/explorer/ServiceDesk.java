@@ -77,6 +77,6 @@ record ServiceDesk(SmallShop shop) {
         shop.owed(),
         shop.order().toPay(),
         shop.outstanding(shop.id),
-        shop.orders.account(shop.id).orElseThrow().net());
+        shop.orders.account(shop.id).orElseThrow().revenue());
   }
 }

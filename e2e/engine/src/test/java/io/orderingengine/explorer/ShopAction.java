@@ -1,5 +1,8 @@
 package io.orderingengine.explorer;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
+
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
@@ -351,7 +354,10 @@ enum ShopAction {
   }
 
   private static boolean drop(SmallShop shop, Orders orders, ReturnedItem unit) {
-    boolean isAccepted = orders.refundItems(shop.id, List.of(unit.neverShipped())).isAccepted();
+    boolean isAccepted =
+        orders
+            .grantRefund(shop.id, NewRefund.empty().item(unit.neverShipped()), newKey())
+            .isAccepted();
     if (isAccepted) {
       shop.droppedOne();
     }
@@ -363,7 +369,7 @@ enum ShopAction {
     if (shop.cart == Cart.PRE_ORDER) {
       shop.clerk.recordParcels();
       var unit = ReturnedItem.discarded(shop.mug, 1).neverShipped();
-      if (shop.orders.refundItems(shop.id, List.of(unit)).isAccepted()) {
+      if (shop.orders.grantRefund(shop.id, NewRefund.empty().item(unit), newKey()).isAccepted()) {
         shop.warehouse.discardPreOrdered(1);
         shop.droppedOne();
       }
@@ -374,7 +380,7 @@ enum ShopAction {
   }
 
   private static boolean grant(SmallShop shop, Orders orders, long amount) {
-    boolean isAccepted = orders.refund(shop.id, Money.of(amount)).isAccepted();
+    boolean isAccepted = orders.refundGoodwill(shop.id, Money.of(amount)).isAccepted();
     shop.bill.goodwill += isAccepted ? amount : 0;
     return isAccepted;
   }

@@ -2,6 +2,7 @@ package io.orderingengine.explorer;
 
 import static io.orderingengine.explorer.SmallShop.PAGE;
 
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
@@ -152,7 +153,7 @@ record Shopkeeper(SmallShop shop) {
     boolean isOutstanding = shop.outstanding(shop.id) > 0;
     boolean isListed =
         reports().reversedOrders(PAGE).items().contains(order)
-            || reports().unpaidInvoices(PAGE).items().contains(order);
+            || TestReads.openInvoices(shop.engine, PAGE).items().contains(order);
     shop.require(isListed || !isOutstanding, "an outstanding amount is in a list");
     shop.require(isOutstanding || !isListed, "a written-off amount is in no list");
     shop.require(
@@ -181,7 +182,7 @@ record Shopkeeper(SmallShop shop) {
       shop.require(
           !isPursued
               || order.toPay().amount() <= shop.bill.writtenOffInvoice
-              || reports().unpaidInvoices(PAGE).items().contains(order),
+              || TestReads.openInvoices(shop.engine, PAGE).items().contains(order),
           "an unpaid invoice is in a list");
     } else {
       shop.require(
@@ -247,11 +248,11 @@ record Shopkeeper(SmallShop shop) {
             .salesByProduct(SmallShop.FIRST_DAY, today(), ZoneOffset.UTC)
             .total()
             .gross()
-            .equals(period.net().total()),
+            .equals(period.revenue().total()),
         "the products add up to the totals");
     shop.require(period.fees().amount() <= account.sales().amount(), "fees never exceed sales");
     shop.require(
-        account.net().amount() + transfers == period.net().total().amount(),
+        account.revenue().amount() + transfers == period.revenue().total().amount(),
         "the accounts add up to the totals");
     shop.require(
         shop.clerk.invoices.stream()
@@ -263,7 +264,7 @@ record Shopkeeper(SmallShop shop) {
           "an order that was never paid adds no revenue");
     } else if (shop.provider.unrecorded.isEmpty()) {
       shop.require(
-          period.net().total().amount()
+          period.revenue().total().amount()
               == shop.provider.holds() + shop.pointsSpent() - shop.owed() + transfers,
           "the revenue of a sale is the money that the shop keeps");
     }

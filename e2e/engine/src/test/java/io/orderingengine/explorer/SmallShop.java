@@ -258,7 +258,9 @@ final class SmallShop {
 
   /** Returns the recorded shipments that were not voided. */
   List<Shipment> shipments() {
-    return orders.shipments(id).stream().filter(parcel -> parcel.voidedAt() == null).toList();
+    return orders.details(id).orElseThrow().shipments().stream()
+        .filter(parcel -> parcel.voidedAt() == null)
+        .toList();
   }
 
   /** Returns the coupons that the customer can use or claim. */
@@ -322,7 +324,7 @@ final class SmallShop {
             order.termDays(),
             orders.metadata(id),
             stock(),
-            orders.shipments(id).stream()
+            orders.details(id).orElseThrow().shipments().stream()
                 .map(each -> each.reference() + " " + warehouse.countedAt.isAfter(each.createdAt()))
                 .toList(),
             engine.payments().pendingRefunds(id).stream()

@@ -4,6 +4,7 @@ import static io.orderingengine.explorer.Shopkeeper.has;
 import static io.orderingengine.explorer.SmallShop.PAGE;
 
 import io.orderingengine.catalog.NewProduct;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.CouponNotApplicable;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.AlreadyReplaced;
@@ -332,7 +333,7 @@ final class WayOut {
     shop.require(
         reports().openWork().equals(NO_WORK)
             && shop.owed() == 0
-            && !has(reports().unpaidInvoices(PAGE)),
+            && !has(TestReads.openInvoices(shop.engine, PAGE)),
         "the way out leaves no open work");
     shop.require(
         shop.outstanding(shop.id) == 0

@@ -141,7 +141,9 @@ final class RefundScenario implements AutoCloseable {
   }
 
   private void grant(long amount) {
-    if (shop.orders().refund(order, Money.of(amount)).fold(refund -> true, rejection -> false)) {
+    if (shop.orders()
+        .refundGoodwill(order, Money.of(amount))
+        .fold(refund -> true, rejection -> false)) {
       log("granted " + amount);
       books.entitled -= amount;
     }

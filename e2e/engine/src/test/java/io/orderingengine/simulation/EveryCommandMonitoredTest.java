@@ -278,10 +278,5 @@ class EveryCommandMonitoredTest {
       beforeRequest.run();
       return super.reserveIds(count);
     }
-
-    @Override
-    public boolean canReplaceKeys() {
-      return true;
-    }
   }
 }

@@ -7,6 +7,7 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.TestMaintenance;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -219,8 +220,9 @@ public final class RefundSimulation implements Function<Map<String, String>, Lis
                   switch (kind) {
                     case 0 -> engine.orders().cancel(order, key);
                     case 1 -> expire(engine);
-                    case 2, 3, 4 -> engine.orders().refundItems(order, oneMug, key);
-                    default -> engine.orders().refund(order, amount, key);
+                    case 2, 3, 4 ->
+                        engine.orders().grantRefund(order, NewRefund.empty().items(oneMug), key);
+                    default -> engine.orders().refundGoodwill(order, amount, key);
                   }));
     }
 

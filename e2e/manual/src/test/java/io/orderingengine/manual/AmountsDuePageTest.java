@@ -6,6 +6,7 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -80,10 +82,11 @@ final class AmountsDuePageTest {
     LocalDate today = LocalDate.ofInstant(shop.clock().instant(), ZoneOffset.UTC);
     Totals totals = engine.reports().totals(today.minusDays(30), today, ZoneOffset.UTC).total();
     assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
-    assertThat(totals.net().total()).isEqualTo(Money.of(net));
+    assertThat(totals.revenue().total()).isEqualTo(Money.of(net));
     assertThat(shop.balance(ada)).isZero();
     assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0, 0));
-    assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(1)).items()).isEmpty();
+    assertThat(engine.reports().openInvoices(ZoneOffset.UTC, PageRequest.oldestFirst(1)).items())
+        .isEmpty();
     assertThat(engine.audit().drifts()).isEmpty();
   }
 
@@ -97,7 +100,10 @@ final class AmountsDuePageTest {
   @Test
   void spentCreditIsCollectedAsFarAsPossibleAndTheRestWrittenOff() {
     ship(1, true);
-    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
+    orders
+        .asStoreCredit()
+        .grantRefund(orderId, NewRefund.empty().items(oneMug()), UUID.randomUUID().toString())
+        .orElseThrow();
     engine.balances().withdraw(ada.id(), Money.of(400), "spent").orElseThrow();
     Order owing =
         payments.record(orderId, PaymentEvent.reversed("pi_1", "dp", PRICE)).orElseThrow();
@@ -111,7 +117,10 @@ final class AmountsDuePageTest {
   @Test
   void creditMovesToTheCardAndALaterReturnIsRefundedInFull() {
     ship(2, true);
-    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
+    orders
+        .asStoreCredit()
+        .grantRefund(orderId, NewRefund.empty().items(oneMug()), UUID.randomUUID().toString())
+        .orElseThrow();
 
     engine.balances().withdraw(ada.id(), Money.of(100)).orElseThrow();
     String requestId = "request-1";
@@ -121,7 +130,9 @@ final class AmountsDuePageTest {
     engine.payments().refundStoreCredit(orderId, unspent, requestId).orElseThrow();
     // end::creditToCard[]
 
-    orders.refundItems(orderId, oneMug()).orElseThrow();
+    orders
+        .grantRefund(orderId, NewRefund.empty().items(oneMug()), UUID.randomUUID().toString())
+        .orElseThrow();
     assertThat(payments.pendingRefunds(orderId))
         .map(PendingRefund::amount)
         .containsExactly(unspent, PRICE);
@@ -134,7 +145,10 @@ final class AmountsDuePageTest {
   @Test
   void creditThatWasAlsoRefundedInTheDashboardIsTakenBack() {
     ship(1, true);
-    orders.asStoreCredit().refundItems(orderId, oneMug()).orElseThrow();
+    orders
+        .asStoreCredit()
+        .grantRefund(orderId, NewRefund.empty().items(oneMug()), UUID.randomUUID().toString())
+        .orElseThrow();
     payments.record(orderId, PaymentEvent.refunded("pi_1", "re_1", PRICE)).orElseThrow();
 
     payments.refundStoreCredit(orderId, "credit-to-card").orElseThrow();
@@ -146,7 +160,9 @@ final class AmountsDuePageTest {
   @Test
   void failingRefundBecomesCredit() {
     ship(1, true);
-    orders.refundItems(orderId, oneMug()).orElseThrow();
+    orders
+        .grantRefund(orderId, NewRefund.empty().items(oneMug()), UUID.randomUUID().toString())
+        .orElseThrow();
     assertThat(engine.maintenance().runOnce().failures()).hasSize(1);
     // tag::settleAsCredit[]
     PendingRefund stuck = payments.pendingRefunds(orderId).get(0);
@@ -194,7 +210,7 @@ final class AmountsDuePageTest {
     LocalDate today = LocalDate.ofInstant(shop.clock().instant(), ZoneOffset.UTC);
     Totals totals = engine.reports().totals(today, today, ZoneOffset.UTC).total();
     assertThat(totals.chargebacks()).isEqualTo(Money.ZERO);
-    assertThat(totals.net().total()).isEqualTo(PRICE);
+    assertThat(totals.revenue().total()).isEqualTo(PRICE);
     assertThat(
             engine
                 .reports()

@@ -68,7 +68,7 @@ final class DatabasesPageTest {
       // tag::used[]
       jdbi.useTransaction(
           handle -> {
-            Outcome<Order> outcome = engine.orders().checkout(cart, requestId);
+            Outcome<Order> outcome = engine.orders().place(cart, requestId);
             long id = outcome.orElseThrow().id().value();
             if (!outcome.wasReplayed()) {
               handle.execute("INSERT INTO parcel VALUES (?)", id); // both, or neither
@@ -109,7 +109,7 @@ final class DatabasesPageTest {
       connection.setAutoCommit(false);
       CURRENT.set(connection);
       // tag::joined[]
-      Order order = engine.orders().checkout(cart).orElseThrow();
+      Order order = engine.orders().place(cart).orElseThrow();
       try (PreparedStatement row = connection.prepareStatement("INSERT INTO parcel VALUES (?)")) {
         row.setLong(1, order.id().value());
         row.executeUpdate();

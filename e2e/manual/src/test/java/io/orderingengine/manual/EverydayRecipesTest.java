@@ -18,6 +18,7 @@ import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -38,6 +39,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jdbi.v3.core.Jdbi;
@@ -171,7 +173,10 @@ final class EverydayRecipesTest {
     engine.orders().cancel(largest.id()).orElseThrow();
     engine
         .orders()
-        .refundItems(paid.id(), List.of(ReturnedItem.toStock(pdf.id(), 1)))
+        .grantRefund(
+            paid.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(pdf.id(), 1)),
+            UUID.randomUUID().toString())
         .orElseThrow();
     assertThat(shop.stock(pdf)).isEqualTo(pdf.stock());
     assertTotals(9, 9);
@@ -186,7 +191,10 @@ final class EverydayRecipesTest {
 
     engine
         .orders()
-        .refundItems(uncounted.id(), List.of(ReturnedItem.discarded(cup.id(), 1)))
+        .grantRefund(
+            uncounted.id(),
+            NewRefund.empty().item(ReturnedItem.discarded(cup.id(), 1)),
+            UUID.randomUUID().toString())
         .orElseThrow();
     engine.orders().cancel(uncounted.id()).orElseThrow();
     engine.catalog().setStockOnHand(cup.id(), 0).orElseThrow();
@@ -250,12 +258,12 @@ final class EverydayRecipesTest {
     // tag::bonus[]
     if (event.type() == EventType.BALANCE_TOPPED_UP
         && event.subtype() == EventSubtype.THROUGH_PROVIDER
-        && event.amount() >= 10) {
+        && event.amount().amount() >= 10) {
       OrderId topUp = engine.events().topUpOf(event).orElseThrow();
       if (engine.payments().history(topUp).stream() // after a chargeback, she only pays a debt
           .allMatch(each -> each.event().type() == PaymentEvent.Type.RECEIVED)) {
         Balances bonuses = engine.balances().withReason("bonus for top-up " + topUp);
-        Money bonus = Money.of(event.amount() / 10);
+        Money bonus = Money.of(event.amount().amount() / 10);
         bonuses.topUp(event.userId(), bonus, "bonus-" + event.id()).orElseThrow();
       }
     }

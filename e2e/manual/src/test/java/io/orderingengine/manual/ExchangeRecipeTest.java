@@ -101,10 +101,11 @@ final class ExchangeRecipeTest {
     LocalDate today = LocalDate.ofInstant(application.clock.instant(), ZoneOffset.UTC);
     Totals totals = engine.reports().totals(today.minusDays(30), today, ZoneOffset.UTC).total();
     assertThat(totals.refunds().total()).isEqualTo(Money.of(refunds));
-    assertThat(totals.net().total()).isEqualTo(Money.of(net));
+    assertThat(totals.revenue().total()).isEqualTo(Money.of(net));
     assertThat(shop.balance(ada)).isEqualTo(balance);
     assertThat(engine.reports().openWork()).isEqualTo(new OpenWork(0, 0, 0, 0, 0, 0, 0));
-    assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(1)).items()).isEmpty();
+    assertThat(engine.reports().openInvoices(ZoneOffset.UTC, PageRequest.oldestFirst(1)).items())
+        .isEmpty();
   }
 
   private void assertChangesNothing(OrderId old, Checkout cart, String code) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderState;
@@ -16,6 +17,7 @@ import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +50,7 @@ final class GoodwillAfterChargebackTest {
     }
     assertThat(find(order).toPay()).isEqualTo(GOODWILL);
 
-    engine.orders().refund(order, GOODWILL).orElseThrow();
+    engine.orders().refundGoodwill(order, GOODWILL).orElseThrow();
     if (balance() > 1_000 - points) {
       engine.payments().collect(order, "goodwill").orElseThrow();
     }
@@ -96,7 +98,13 @@ final class GoodwillAfterChargebackTest {
   }
 
   private void returnMugs(OrderId order, int units) {
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(mug, units))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(
+            order,
+            NewRefund.empty().item(ReturnedItem.toStock(mug, units)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
   }
 
   private Order find(OrderId order) {

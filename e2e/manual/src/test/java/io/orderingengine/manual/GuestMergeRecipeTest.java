@@ -9,6 +9,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -23,6 +24,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
@@ -100,7 +102,7 @@ final class GuestMergeRecipeTest {
     collectBalances(ada.id());
     assertThat(List.of(ada, visitor, bob)).map(shop::balance).containsExactly(balance, 0L, 0L);
     assertThat(card.settle()).isEqualTo(byCard);
-    assertThat(card.reportedToday().net().total()).isEqualTo(Money.of(byCard + 60 - balance));
+    assertThat(card.reportedToday().revenue().total()).isEqualTo(Money.of(byCard + 60 - balance));
   }
 
   @Test
@@ -129,7 +131,10 @@ final class GuestMergeRecipeTest {
       engine.orders().ship(order.id()).orElseThrow();
       engine
           .orders()
-          .refundItems(order.id(), List.of(ReturnedItem.toStock(mug.id(), 1)))
+          .grantRefund(
+              order.id(),
+              NewRefund.empty().item(ReturnedItem.toStock(mug.id(), 1)),
+              UUID.randomUUID().toString())
           .orElseThrow();
     } else {
       engine.orders().forUser(order.userId()).cancel(order.id()).orElseThrow();

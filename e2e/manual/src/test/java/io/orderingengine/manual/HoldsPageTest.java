@@ -108,7 +108,7 @@ final class HoldsPageTest {
       // end::parcelDuringHold[]
     }
 
-    assertThat(orders.shipments(orderId)).hasSize(1);
+    assertThat(orders.details(orderId).orElseThrow().shipments()).hasSize(1);
     assertThat(orders.find(orderId).orElseThrow())
         .extracting(Order::state, Order::holds)
         .containsExactly(OrderState.SHIPPED, List.of("review"));

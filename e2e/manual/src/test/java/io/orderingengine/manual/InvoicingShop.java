@@ -7,6 +7,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -94,7 +95,12 @@ final class InvoicingShop implements AutoCloseable {
   /** Causes every kind of document, and some orders that have none. */
   void trade() {
     Orders orders = engine.orders();
-    orders.refundItems(paid(), List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    orders
+        .grantRefund(
+            paid(),
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
     orders.cancel(paid()).orElseThrow();
     orders.waive(shippedUnpaid(), Money.of(100), key()).orElseThrow();
     orders.returnUnpaid(shippedUnpaid()).orElseThrow();

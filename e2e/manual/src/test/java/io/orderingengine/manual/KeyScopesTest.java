@@ -24,7 +24,6 @@ import io.orderingengine.value.Rejection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -92,8 +91,8 @@ final class KeyScopesTest {
 
   @Test
   void rejectionNamesScopes() throws IOException {
-    call("refundItems", ada).orElseThrow();
-    Rejection rejection = call("refundItems", bob).rejection().orElseThrow();
+    call("grantRefund", ada).orElseThrow();
+    Rejection rejection = call("grantRefund", bob).rejection().orElseThrow();
     assertThat(rejection.message())
         .contains(KEY, "whole shop", "per user")
         .contains(perUser().map(command -> command.replaceFirst("\\(.*", "")).toList());
@@ -102,7 +101,7 @@ final class KeyScopesTest {
   @Test
   void onlyVariantsOfOneCommandShareKeys() throws IOException {
     assertThat(Stream.concat(perUser(), shopWide()).filter(each -> !call(each, ada).isAccepted()))
-        .containsExactly("place", "forUser(id).payWithCoupon", "grantRefund");
+        .containsExactly("place", "forUser(id).payWithCoupon");
   }
 
   private Outcome<?> call(String command, UserId user) {
@@ -130,8 +129,7 @@ final class KeyScopesTest {
       case "pay" -> orders.pay(unpaid, KEY);
       case "cancel" -> orders.cancel(paid, KEY);
       case "ship" -> orders.ship(paid, NewShipment.of(mug, 1), KEY);
-      case "refund" -> orders.refund(paid, AMOUNT, KEY);
-      case "refundItems" -> orders.refundItems(paid, List.of(returned), KEY);
+      case "refundGoodwill" -> orders.refundGoodwill(paid, AMOUNT, KEY);
       case "grantRefund" -> orders.grantRefund(paid, NewRefund.empty().item(returned), KEY);
       case "exchange" -> orders.exchange(paid, returned, shop.product("Cup", 200, 5).id(), KEY);
       case "waive" -> orders.waive(unpaid, AMOUNT, KEY);

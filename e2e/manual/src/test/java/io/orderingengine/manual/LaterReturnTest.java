@@ -123,7 +123,7 @@ final class LaterReturnTest {
     assertThat(giveBackAt(orderId, ReturnedItem.toStock(chairId, 4), 8_568)).isNegative();
 
     assertThat(owedToCard(orderId)).isEqualTo(10_710 + 8_568);
-    orders.refund(orderId, Money.of(DELIVERY), "delivery").orElseThrow();
+    orders.refundGoodwill(orderId, Money.of(DELIVERY), "delivery").orElseThrow();
   }
 
   /** Follows the upgrade note on waivers, and returns by how much the quote exceeded the price. */
@@ -133,7 +133,7 @@ final class LaterReturnTest {
     NewRefund refund = NewRefund.empty().item(item.keep(Money.of(Math.max(0, excess))));
     orders.grantRefund(orderId, refund, "return-" + discountedPrice).orElseThrow();
     if (excess < 0) {
-      orders.refund(orderId, Money.of(-excess), "rest-" + discountedPrice).orElseThrow();
+      orders.refundGoodwill(orderId, Money.of(-excess), "rest-" + discountedPrice).orElseThrow();
     }
     return excess;
   }
@@ -155,7 +155,7 @@ final class LaterReturnTest {
   @Test
   void goodwillIsNotDeducted() {
     OrderId orderId = payAndShip(place(cart));
-    orders.refund(orderId, Money.of(2_000), "goodwill").orElseThrow();
+    orders.refundGoodwill(orderId, Money.of(2_000), "goodwill").orElseThrow();
 
     assertThat(giveBack(orderId, tableId, 1)).isEqualTo(TABLE);
   }
@@ -163,7 +163,7 @@ final class LaterReturnTest {
   @Test
   void reductionAfterGoodwillIsCalculatedFromThePrice() {
     OrderId orderId = payAndShip(place(onlyTable));
-    orders.refund(orderId, Money.of(2_000), "goodwill").orElseThrow();
+    orders.refundGoodwill(orderId, Money.of(2_000), "goodwill").orElseThrow();
     Money limited = orders.details(orderId).orElseThrow().lines().get(0).refundable();
     assertThat(limited).isEqualTo(Money.of(TABLE + DELIVERY - 2_000));
     ProductOptionId deskId = shop.product("Desk", 9_520, 1).id();
@@ -189,10 +189,13 @@ final class LaterReturnTest {
     engine.payments().record(orderId, goodwill).orElseThrow();
     giveBack(orderId, tableId, 1);
 
-    assertThatThrownBy(() -> orders.refund(orderId, Money.of(600), "again").orElseThrow())
+    assertThatThrownBy(() -> orders.refundGoodwill(orderId, Money.of(600), "again").orElseThrow())
         .isInstanceOfSatisfying(
             RejectedException.class,
-            e -> orders.refund(orderId, ((TooMuchRefunded) e.reason()).refundable()).orElseThrow());
+            e ->
+                orders
+                    .refundGoodwill(orderId, ((TooMuchRefunded) e.reason()).refundable())
+                    .orElseThrow());
 
     assertThat(owedToCard(orderId)).isEqualTo(paid.amount() - 600);
   }

@@ -48,6 +48,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -217,7 +218,13 @@ final class OrdersPageTest {
     Order order = engine.orders().checkout(both.coupon(held)).orElseThrow();
     assertThat(order.discountAmount()).isEqualTo(Money.of(800));
     List<ReturnedItem> back = List.of(ReturnedItem.toStock(socks.id(), 1));
-    assertThat(engine.orders().refundItems(order.id(), back).orElseThrow().amount())
+    assertThat(
+            engine
+                .orders()
+                .grantRefund(
+                    order.id(), NewRefund.empty().items(back), UUID.randomUUID().toString())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(1_500));
   }
 
@@ -289,7 +296,8 @@ final class OrdersPageTest {
     // end::backorder[]
     assertThat(engine.orders().find(order.id()).orElseThrow().state())
         .isEqualTo(OrderState.SHIPPED);
-    assertThat(engine.orders().shipments(order.id())).containsExactly(first);
+    assertThat(engine.orders().details(order.id()).orElseThrow().shipments())
+        .containsExactly(first);
   }
 
   @Test
@@ -361,8 +369,14 @@ final class OrdersPageTest {
     engine.orders().ship(order.id()).orElseThrow(); // from now on, cancel(...) is rejected
     ReturnedItem worn = ReturnedItem.toStock(mug.id(), 1).keep(Money.of(500)); // the return fee
     List<ReturnedItem> back = List.of(worn);
-    engine.orders().refundItems(order.id(), back, "return-5").orElseThrow();
-    engine.orders().refund(order.id(), order.feeAmount(), "late-5").orElseThrow(); // delivery
+    engine
+        .orders()
+        .grantRefund(order.id(), NewRefund.empty().items(back), "return-5")
+        .orElseThrow();
+    engine
+        .orders()
+        .refundGoodwill(order.id(), order.feeAmount(), "late-5")
+        .orElseThrow(); // delivery
 
     engine.users().change(ada.id(), "Ada King", "ada@example.com").orElseThrow();
     engine.balances().withdraw(ada.id(), Money.of(999_500)).orElseThrow();

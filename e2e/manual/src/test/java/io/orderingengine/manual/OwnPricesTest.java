@@ -11,6 +11,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CouponNotChangeable;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
@@ -19,6 +20,7 @@ import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +117,12 @@ final class OwnPricesTest {
     Order order = orders.checkout(withBulkPrice(cart)).orElseThrow();
     assertThat(order.paymentAmount()).isEqualTo(Money.of(7_200));
     List<ReturnedItem> pair = List.of(ReturnedItem.toStock(socksId, 1));
-    assertThat(orders.refundItems(order.id(), pair).orElseThrow().amount())
+    assertThat(
+            orders
+                .grantRefund(
+                    order.id(), NewRefund.empty().items(pair), UUID.randomUUID().toString())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(720));
   }
 
@@ -134,7 +141,12 @@ final class OwnPricesTest {
     orders.ship(order.id()).orElseThrow();
     List<ReturnedItem> engraved =
         List.of(ReturnedItem.discarded(mug.id(), 1), ReturnedItem.discarded(engraving.id(), 1));
-    assertThat(orders.refundItems(order.id(), engraved).orElseThrow().amount())
+    assertThat(
+            orders
+                .grantRefund(
+                    order.id(), NewRefund.empty().items(engraved), UUID.randomUUID().toString())
+                .orElseThrow()
+                .amount())
         .isEqualTo(Money.of(3_000));
     assertThat(shop.stock(mug)).isZero();
   }

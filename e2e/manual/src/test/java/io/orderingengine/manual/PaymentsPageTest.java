@@ -9,6 +9,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -280,7 +281,11 @@ final class PaymentsPageTest {
     engine.orders().acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order).orElseThrow();
     List<ReturnedItem> oneMug = List.of(ReturnedItem.toStock(mug.id(), 1));
-    Refund refund = engine.orders().refundItems(order, oneMug, "return-5").orElseThrow();
+    Refund refund =
+        engine
+            .orders()
+            .grantRefund(order, NewRefund.empty().items(oneMug), "return-5")
+            .orElseThrow();
     assertEquals(Money.of(4_000), refund.deducted());
     assertEquals(Money.of(3_000), engine.orders().find(order).orElseThrow().toPay());
   }
@@ -330,7 +335,7 @@ final class PaymentsPageTest {
     Order order = placeOrder();
     assertEquals(Money.of(3_000), recordPayment(order, 4_000).toPay());
     assertEquals(OrderStatus.PAID, recordPayment(order, 7_000).status());
-    engine.orders().refund(order.id(), Money.of(1_600)).orElseThrow();
+    engine.orders().refundGoodwill(order.id(), Money.of(1_600)).orElseThrow();
     engine.orders().cancel(order.id()).orElseThrow();
     gateway.losesResponse = true;
     sendRefunds();

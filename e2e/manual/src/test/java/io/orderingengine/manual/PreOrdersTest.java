@@ -32,6 +32,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -142,7 +143,10 @@ final class PreOrdersTest {
 
     engine
         .orders()
-        .refundItems(order, List.of(ReturnedItem.discarded(lp, discarded)))
+        .grantRefund(
+            order,
+            NewRefund.empty().item(ReturnedItem.discarded(lp, discarded)),
+            UUID.randomUUID().toString())
         .orElseThrow();
 
     assertThat(engine.catalog().stockLevel(lp).orElseThrow())

@@ -25,6 +25,7 @@ import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -110,7 +111,7 @@ final class RefundsPageTest {
     replaceOrder(threeMugs().addCharge(mug.id(), Money.of(240)));
     payAndShip();
     refund(mugs(2).keep(Money.of(100)));
-    orders.refund(orderId, Money.of(50)).orElseThrow();
+    orders.refundGoodwill(orderId, Money.of(50)).orElseThrow();
     List<String> page = new ArrayList<>();
 
     // tag::creditNote[]
@@ -191,7 +192,7 @@ final class RefundsPageTest {
     assertThat(due()).isZero();
     assertThat(refund(mugs(1)).alreadyReturned()).isEqualTo(Money.of(300));
     assertThat(sent()).containsExactly(700L);
-    orders.refund(orderId, Money.of(300)).orElseThrow();
+    orders.refundGoodwill(orderId, Money.of(300)).orElseThrow();
     assertThat(sent()).containsExactly(700L, 300L);
   }
 
@@ -220,7 +221,7 @@ final class RefundsPageTest {
   @Test
   void refundWithSecondIdCountsTwiceWithoutItsKey() {
     payAndShip();
-    orders.refund(orderId, Money.of(300)).orElseThrow();
+    orders.refundGoodwill(orderId, Money.of(300)).orElseThrow();
     assertThat(sent()).containsExactly(300L);
     PaymentEvent webhook = PaymentEvent.refunded("pi_1", "re_2", Money.of(300));
     record(webhook);
@@ -268,7 +269,7 @@ final class RefundsPageTest {
     ship(3);
     payments.writeOff(orderId).orElseThrow();
     PageRequest first = PageRequest.oldestFirst(1);
-    assertThat(shop.engine().reports().unpaidInvoices(first).items()).isEmpty();
+    assertThat(shop.engine().reports().openInvoices(ZoneOffset.UTC, first).items()).isEmpty();
     assertThat(state()).isEqualTo(OrderState.SHIPPED_UNPAID);
   }
 

@@ -6,6 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
@@ -37,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,7 +62,11 @@ final class ReportsPageTest {
         .orElseThrow();
     engine.orders().ship(order.id()).orElseThrow();
     List<ReturnedItem> dented = List.of(ReturnedItem.discarded(mug, 1));
-    engine.orders().withReason("dented").refundItems(order.id(), dented).orElseThrow();
+    engine
+        .orders()
+        .withReason("dented")
+        .grantRefund(order.id(), NewRefund.empty().items(dented), UUID.randomUUID().toString())
+        .orElseThrow();
     engine
         .payments()
         .recordManualRefund(engine.payments().pendingRefunds(order.id()).get(0).id())
@@ -97,7 +103,7 @@ final class ReportsPageTest {
   void accountHasTheOrdersRevenue() {
     // tag::account[]
     OrderAccount account = engine.orders().account(order.id()).orElseThrow();
-    Money earned = account.net(); // 12,000 for the order above
+    Money earned = account.revenue(); // 12,000 for the order above
     // end::account[]
     assertThat(earned).isEqualTo(Money.of(12_000));
   }
@@ -108,7 +114,7 @@ final class ReportsPageTest {
     // tag::totals[]
     ZoneId seoul = ZoneId.of("Asia/Seoul");
     PeriodTotals month = engine.reports().totals(first, first.plusDays(30), seoul);
-    Money revenue = month.total().net().total();
+    Money revenue = month.total().revenue().total();
     Money byCardOrTransfer = month.days().get(0).totals().sales().provider(); // on the first day
     // end::totals[]
     assertThat(List.of(revenue, byCardOrTransfer))
@@ -122,11 +128,11 @@ final class ReportsPageTest {
     // tag::monthsJournal[]
     List<JournalLine> lines =
         engine.reports().journal(month.atDay(1), month.atEndOfMonth(), zone).toList();
-    Money netSales = lines.stream().map(JournalLine::netSales).reduce(Money.ZERO, Money::plus);
+    Money revenue = lines.stream().map(JournalLine::revenue).reduce(Money.ZERO, Money::plus);
     // end::monthsJournal[]
-    assertThat(netSales).isEqualTo(Money.of(12_000));
+    assertThat(revenue).isEqualTo(Money.of(12_000));
     assertThat(lines)
-        .anyMatch(line -> line.toString().contains("heldByOrders=4000, netSales=-4000"));
+        .anyMatch(line -> line.toString().contains("heldByOrders=4000, revenue=-4000"));
   }
 
   @Test
@@ -153,7 +159,7 @@ final class ReportsPageTest {
 
   @Test
   void productSalesAddUpToTheRevenue() {
-    engine.orders().refund(order.id(), Money.of(500)).orElseThrow();
+    engine.orders().refundGoodwill(order.id(), Money.of(500)).orElseThrow();
     ZoneId seoul = ZoneId.of("Asia/Seoul");
     LocalDate first = LocalDate.ofInstant(order.createdAt(), seoul);
     List<String> lines = new ArrayList<>();
@@ -168,7 +174,7 @@ final class ReportsPageTest {
     assertThat(lines).containsExactly("Mug: 4 sold, revenue 12000");
     assertThat(month.unallocated().refunds()).isEqualTo(Money.of(500));
     assertThat(month.total().gross())
-        .isEqualTo(engine.reports().totals(first, first, seoul).total().net().total());
+        .isEqualTo(engine.reports().totals(first, first, seoul).total().revenue().total());
   }
 
   @Test
@@ -187,15 +193,21 @@ final class ReportsPageTest {
     ProductOptionId pot = shop.product("Pot", 1_000, 5).id();
     Checkout taxed = Checkout.by(ada.id()).item(pot, 3).addCharge(pot, Money.of(240));
     Order sold = engine.orders().checkout(taxed).orElseThrow();
-    engine.orders().refundItems(sold.id(), List.of(ReturnedItem.toStock(pot, 1))).orElseThrow();
-    engine.orders().refund(sold.id(), Money.of(100)).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(
+            sold.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(pot, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
+    engine.orders().refundGoodwill(sold.id(), Money.of(100)).orElseThrow();
     ZoneId seoul = ZoneId.of("Asia/Seoul");
     LocalDate first = LocalDate.ofInstant(order.createdAt(), seoul);
 
     // tag::charges[]
     Map<LocalDate, Charges> days = engine.reports().charges(first, first.plusDays(30), seoul);
     Charges month = days.values().stream().reduce(Charges.ZERO, Charges::plus);
-    Money tax = month.net(); // collected minus refunded
+    Money tax = month.remaining(); // collected minus refunded
     // end::charges[]
 
     assertThat(List.of(tax, month.unallocated())).containsExactly(Money.of(160), Money.of(100));

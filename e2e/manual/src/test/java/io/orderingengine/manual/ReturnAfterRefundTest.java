@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.CreditNoteLine;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -15,7 +16,7 @@ import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
-import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,7 @@ final class ReturnAfterRefundTest {
         Checkout.by(ada.id()).item(table.optionId(), 1).changeQuantity(chair.optionId(), chairs);
     OrderId id = shop.payByCard(orders.place(cart).orElseThrow().id()).id();
     orders.ship(id).orElseThrow();
-    orders.refund(id, Money.of(2_000)).orElseThrow();
+    orders.refundGoodwill(id, Money.of(2_000)).orElseThrow();
     return orders.find(id).orElseThrow();
   }
 
@@ -58,19 +59,32 @@ final class ReturnAfterRefundTest {
 
   @ParameterizedTest
   @CsvSource({"0, 8000, -2000", "1, 9000, -1000", "3, 10000, 0"})
-  void plainReturnIsLimitedOnlyByThePayment(long chairs, long amount, long unallocated) {
+  void plainReturnIsLimitedOnlyByThePayment(long chairs, long amount, long adjustment) {
     OrderId order = scratchedTableWith(chairs).id();
-    orders.refundItems(order, List.of(table)).orElseThrow();
+    orders
+        .grantRefund(order, NewRefund.empty().item(table), UUID.randomUUID().toString())
+        .orElseThrow();
 
-    ItemizedRefund note = orders.refunds(order).get(1);
+    CreditNote note = orders.details(order).orElseThrow().creditNotes().get(1);
     assertThat(note.amount()).isEqualTo(Money.of(amount));
-    assertThat(note.unallocated()).isEqualTo(Money.of(unallocated));
+    assertThat(
+            note.lines().stream()
+                .filter(line -> line.type() == CreditNoteLine.Type.ADJUSTMENT)
+                .mapToLong(line -> line.amount().amount())
+                .sum())
+        .isEqualTo(adjustment);
   }
 
   @Test
   void keepAppliesAfterTheLimit() {
     OrderId order = scratchedTableWith(0).id();
-    Refund refund = orders.refundItems(order, List.of(table.keep(Money.of(500)))).orElseThrow();
+    Refund refund =
+        orders
+            .grantRefund(
+                order,
+                NewRefund.empty().item(table.keep(Money.of(500))),
+                UUID.randomUUID().toString())
+            .orElseThrow();
     assertThat(refund.amount()).isEqualTo(Money.of(7_500));
   }
 

@@ -47,7 +47,7 @@ final class SharedRefundsAdviceTest {
 
   @Test
   void repeatingAtOnceAddsTheBalancesShare() {
-    orders.refund(orderId, GOODWILL, "again").orElseThrow();
+    orders.refundGoodwill(orderId, GOODWILL, "again").orElseThrow();
 
     assertThat(received()).isEqualTo(2_597);
   }
@@ -58,7 +58,7 @@ final class SharedRefundsAdviceTest {
     Refund refund = orders.grantRefund(orderId, table, "return").orElseThrow();
     assertThat(received()).isEqualTo(11_900);
 
-    orders.refund(orderId, refund.alreadyReturned(), "again").orElseThrow();
+    orders.refundGoodwill(orderId, refund.alreadyReturned(), "again").orElseThrow();
 
     assertThat(received()).isEqualTo(11_900 + GOODWILL.amount());
   }

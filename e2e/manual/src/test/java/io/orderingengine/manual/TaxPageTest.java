@@ -9,6 +9,7 @@ import io.orderingengine.coupon.CouponSoldOut;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CouponNotChangeable;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
@@ -110,7 +111,7 @@ final class TaxPageTest {
     Checkout cart = cart();
     List<String> page = new ArrayList<>();
     // tag::quote[]
-    TaxBreakdown tax = orders.quotePlace(cart).tax(cart);
+    TaxBreakdown tax = orders.quotePlace(cart).tax();
     for (TaxedAmount rate : tax.rates()) {
       page.add(rate.percent() + "%: " + rate.net() + " + " + rate.tax() + " = " + rate.gross());
     }
@@ -122,11 +123,14 @@ final class TaxPageTest {
   @Test
   void creditNotesGiveBackExactlyTheOrdersTax() {
     OrderId id = sell();
-    orders.refund(id, Money.of(452)).orElseThrow();
+    orders.refundGoodwill(id, Money.of(452)).orElseThrow();
     orders
-        .refundItems(id, List.of(ReturnedItem.toStock(mugId, 1).keep(Money.of(119))))
+        .grantRefund(
+            id,
+            NewRefund.empty().item(ReturnedItem.toStock(mugId, 1).keep(Money.of(119))),
+            UUID.randomUUID().toString())
         .orElseThrow();
-    orders.refund(id, orders.find(id).orElseThrow().refundableAmount()).orElseThrow();
+    orders.refundGoodwill(id, orders.find(id).orElseThrow().refundableAmount()).orElseThrow();
     List<String> page = new ArrayList<>();
 
     // tag::receipt[]
@@ -178,7 +182,12 @@ final class TaxPageTest {
         .extracting(PendingRefund::amount)
         .containsExactly(Money.of(1_190));
     assertThat(closeDay()).containsExactly("19: 595/95 0/0 0/0");
-    orders.refundItems(order.id(), List.of(ReturnedItem.toStock(lastPot, 1))).orElseThrow();
+    orders
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(lastPot, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
     assertThat(closeDay()).containsExactly("19: 0/0 595/95 0/0");
   }
 
@@ -201,7 +210,12 @@ final class TaxPageTest {
     record(id, PaymentEvent.refunded("pi", "re", Money.of(452)));
     assertThat(closeDay()).containsExactly("7: 2140/140 214/14 0/0", "19: 2380/380 238/38 0/0");
 
-    orders.refundItems(id, List.of(ReturnedItem.toStock(bookId, 1))).orElseThrow();
+    orders
+        .grantRefund(
+            id,
+            NewRefund.empty().item(ReturnedItem.toStock(bookId, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
     assertThat(closeDay()).containsExactly("7: 0/0 1926/126 0/0", "19: 0/0 -238/-38 0/0");
   }
 

@@ -135,7 +135,7 @@ final class TransactionRecipesTest {
   /** Orders a saved cart once. */
   Order order(long cart, Checkout items) {
     String name = "cart-" + cart;
-    return engine.orders().checkout(items.externalId(name), name).orElseThrow();
+    return engine.orders().place(items.externalId(name), name).orElseThrow();
   }
 
   /** Returns the ids of the saved carts that were ordered. */

@@ -26,6 +26,7 @@ import io.orderingengine.testing.TestShop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -50,7 +51,11 @@ final class WarehouseAdviceTest {
   void unpaidOrderWithALostUnitIsCancelledAfterACount() {
     OrderId order = orders.place(cart).orElseThrow().id();
     List<ReturnedItem> lost = List.of(ReturnedItem.discarded(medium.id(), 1));
-    assertThat(orders.refundItems(order, lost).rejection()).containsInstanceOf(NotRefundable.class);
+    assertThat(
+            orders
+                .grantRefund(order, NewRefund.empty().items(lost), UUID.randomUUID().toString())
+                .rejection())
+        .containsInstanceOf(NotRefundable.class);
 
     catalog.setStockOnHand(medium.id(), 1).orElseThrow();
     orders.cancel(order).orElseThrow();
@@ -85,7 +90,7 @@ final class WarehouseAdviceTest {
           event -> {
             if (event.type() == ORDER_PARTLY_SHIPPED || event.type() == ORDER_SHIPPED) {
               types.add(event.type());
-              orders.shipments(event.orderId()).stream()
+              orders.details(event.orderId()).orElseThrow().shipments().stream()
                   .filter(parcel -> mailed.stream().noneMatch(it -> it.id() == parcel.id()))
                   .forEach(mailed::add);
             }

@@ -73,7 +73,7 @@ final class WorkedExamplesTest {
     ProductOptionId table = product(10_000);
     ProductOptionId chair = product(5_000);
     OrderId order = sell(emptyCart.item(table, 1).item(chair, 1));
-    orders.refund(order, Money.of(2_000), "goodwill").orElseThrow();
+    orders.refundGoodwill(order, Money.of(2_000), "goodwill").orElseThrow();
 
     assertThat(giveBack(order, table)).isEqualTo(10_000);
     assertThat(giveBack(order, chair)).isEqualTo(3_000);
@@ -83,7 +83,7 @@ final class WorkedExamplesTest {
   @Test
   void goodwillLowersWhatALineCanRefund() {
     OrderId order = sell(emptyCart.item(product(10_000), 1));
-    orders.refund(order, Money.of(2_000), "goodwill").orElseThrow();
+    orders.refundGoodwill(order, Money.of(2_000), "goodwill").orElseThrow();
 
     assertThat(orders.details(order).orElseThrow().lines().get(0).refundable())
         .isEqualTo(Money.of(8_000));
@@ -96,7 +96,7 @@ final class WorkedExamplesTest {
     TaxRates rates = TaxRates.percentIncluded(19).percentFor(book, 7);
     OrderId order = sell(emptyCart.item(product(3_000), 1).item(book, 1).tax(rates));
 
-    orders.refund(order, Money.of(400), "goodwill").orElseThrow();
+    orders.refundGoodwill(order, Money.of(400), "goodwill").orElseThrow();
     giveBack(order, book);
 
     assertThat(orders.details(order).orElseThrow().creditNotes())
@@ -193,7 +193,7 @@ final class WorkedExamplesTest {
   @Test
   void cancellationTakesBackWhatTheCreditNoteHasLeft() {
     OrderId order = shop.payByCard(place(emptyCart.item(product(3_000), 1))).id();
-    orders.refund(order, Money.of(1_000), "goodwill").orElseThrow();
+    orders.refundGoodwill(order, Money.of(1_000), "goodwill").orElseThrow();
     orders.cancel(order).orElseThrow();
 
     assertThat(engine.reports().invoices(date(), date(), ZoneOffset.UTC))
@@ -225,7 +225,7 @@ final class WorkedExamplesTest {
     invoiceOf1000With980Paid();
 
     assertThat(engine.reports().journal(date(), date(), ZoneOffset.UTC))
-        .extracting(JournalLine::heldByOrders, JournalLine::netSales)
+        .extracting(JournalLine::heldByOrders, JournalLine::revenue)
         .containsExactly(tuple(Money.of(980), Money.ZERO));
   }
 

@@ -1,8 +1,15 @@
 package io.orderingengine.jackson;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.util.StdConverter;
+import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.jackson.internal.Jackson2Modifier;
 import io.orderingengine.jackson.internal.JacksonMixIns;
+import io.orderingengine.jackson.internal.StoredDetails;
+import io.orderingengine.jackson.internal.StoredEvent;
+import io.orderingengine.order.OrderDetails;
 
 /**
  * The {@linkplain io.orderingengine.jackson engine's JSON format} for Jackson 2. Thread-safe.
@@ -17,22 +24,34 @@ public final class EngineJackson2Module extends SimpleModule {
   /** Creates the module. */
   public EngineJackson2Module() {
     setDeserializerModifier(new Jackson2Modifier());
-    JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
-    JacksonMixIns.REJECTIONS.forEach(this::setMixInAnnotation);
+    addDeserializer(OrderingEvent.class, new StdDelegatingDeserializer<>(new Events()));
+    addDeserializer(OrderDetails.class, new StdDelegatingDeserializer<>(new Details()));
   }
 
-  private EngineJackson2Module(String name) {
-    super(name); // Jackson keeps only one module per name
-    setDeserializerModifier(new Jackson2Modifier());
-    JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
-    JacksonMixIns.DERIVED_FIELDS.forEach(this::setMixInAnnotation);
+  /** Keeps the application's own mix-ins, which may hide properties. */
+  @Override
+  public void setupModule(SetupContext context) {
+    super.setupModule(context);
+    ObjectMapper mapper = context.getOwner();
+    JacksonMixIns.MIX_INS.forEach(
+        (type, mixIn) -> {
+          if (mapper.findMixInClassFor(type) == null) {
+            context.setMixInAnnotations(type, mixIn);
+          }
+        });
   }
 
-  /**
-   * Returns a module that also writes calculated amounts, such as a refund line's {@code amount},
-   * and ignores them on reading. See docs/integrations/json.md#derived-fields.
-   */
-  public static EngineJackson2Module withDerivedFields() {
-    return new EngineJackson2Module("ordering-engine-derived-fields");
+  private static final class Events extends StdConverter<StoredEvent, OrderingEvent> {
+    @Override
+    public OrderingEvent convert(StoredEvent stored) {
+      return stored.toEvent();
+    }
+  }
+
+  private static final class Details extends StdConverter<StoredDetails, OrderDetails> {
+    @Override
+    public OrderDetails convert(StoredDetails stored) {
+      return stored.toDetails();
+    }
   }
 }

@@ -1,8 +1,15 @@
 package io.orderingengine.jackson;
 
+import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.jackson.internal.Jackson3Modifier;
 import io.orderingengine.jackson.internal.JacksonMixIns;
+import io.orderingengine.jackson.internal.StoredDetails;
+import io.orderingengine.jackson.internal.StoredEvent;
+import io.orderingengine.order.OrderDetails;
+import tools.jackson.databind.cfg.MapperBuilder;
+import tools.jackson.databind.deser.std.StdConvertingDeserializer;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * The {@linkplain io.orderingengine.jackson engine's JSON format} for Jackson 3. Thread-safe.
@@ -17,22 +24,34 @@ public final class EngineJackson3Module extends SimpleModule {
   /** Creates the module. */
   public EngineJackson3Module() {
     setDeserializerModifier(new Jackson3Modifier());
-    JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
-    JacksonMixIns.REJECTIONS.forEach(this::setMixInAnnotation);
+    addDeserializer(OrderingEvent.class, new StdConvertingDeserializer<>(new Events()));
+    addDeserializer(OrderDetails.class, new StdConvertingDeserializer<>(new Details()));
   }
 
-  private EngineJackson3Module(String name) {
-    super(name); // Jackson keeps only one module per name
-    setDeserializerModifier(new Jackson3Modifier());
-    JacksonMixIns.MIX_INS.forEach(this::setMixInAnnotation);
-    JacksonMixIns.DERIVED_FIELDS.forEach(this::setMixInAnnotation);
+  /** Keeps the application's own mix-ins, which may hide properties. */
+  @Override
+  public void setupModule(SetupContext context) {
+    super.setupModule(context);
+    var mapper = (MapperBuilder<?, ?>) context.getOwner();
+    JacksonMixIns.MIX_INS.forEach(
+        (type, mixIn) -> {
+          if (mapper.mixInHandler().findMixInClassFor(type) == null) {
+            context.setMixIn(type, mixIn);
+          }
+        });
   }
 
-  /**
-   * Returns a module that also writes calculated amounts, such as a refund line's {@code amount},
-   * and ignores them on reading. See docs/integrations/json.md#derived-fields.
-   */
-  public static EngineJackson3Module withDerivedFields() {
-    return new EngineJackson3Module("ordering-engine-derived-fields");
+  private static final class Events extends StdConverter<StoredEvent, OrderingEvent> {
+    @Override
+    public OrderingEvent convert(StoredEvent stored) {
+      return stored.toEvent();
+    }
+  }
+
+  private static final class Details extends StdConverter<StoredDetails, OrderDetails> {
+    @Override
+    public OrderDetails convert(StoredDetails stored) {
+      return stored.toDetails();
+    }
   }
 }

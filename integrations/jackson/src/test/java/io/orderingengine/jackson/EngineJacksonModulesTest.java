@@ -1,6 +1,5 @@
 package io.orderingengine.jackson;
 
-import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,10 +18,10 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NotCancellable;
 import io.orderingengine.order.NotRefundable;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.Reports;
@@ -31,14 +30,11 @@ import io.orderingengine.testing.TestShop;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.Rejection;
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -84,18 +80,21 @@ final class EngineJacksonModulesTest {
       LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);
       Reports reports = shop.engine().reports();
 
-      assertThat(roundTrip(shop.engine().orders().refunds(order.id()).get(0)))
+      assertThat(
+              roundTrip(
+                  shop.engine().orders().details(order.id()).orElseThrow().creditNotes().get(0)))
           .allMatch(json -> json.contains("\"charge\":8"));
       var both =
           new ChargesReport(
-              reports.charges(day, day, ZoneOffset.UTC), reports.charges(List.of(order.id())));
+              reports.charges(day, day, ZoneOffset.UTC),
+              shop.engine().orders().accounts(List.of(order.id())));
       assertThat(roundTrip(both))
           .allMatch(json -> json.contains("\"%s\":{\"collected\":8".formatted(day)))
-          .allMatch(json -> json.contains("\"%s\":{\"collected\":8".formatted(order.id())));
+          .allMatch(json -> json.contains("\"%s\":{\"orderId\":".formatted(order.id())));
     }
   }
 
-  record ChargesReport(Map<LocalDate, Charges> days, Map<OrderId, Charges> orders) {}
+  record ChargesReport(Map<LocalDate, Charges> days, Map<OrderId, OrderAccount> orders) {}
 
   @Test
   void taxesAreReadBack() throws Exception {
@@ -109,15 +108,15 @@ final class EngineJacksonModulesTest {
               .tax(TaxRates.percentAdded(new BigDecimal("8.875")).percentForFee(20));
       orders.checkout(plain).orElseThrow();
       Order order = orders.checkout(cart).orElseThrow();
-      orders.refund(order.id(), Money.of(100)).orElseThrow();
-      long refund = orders.refunds(order.id()).get(0).id();
+      orders.refundGoodwill(order.id(), Money.of(100)).orElseThrow();
+
       LocalDate day = LocalDate.ofInstant(order.createdAt(), ZoneOffset.UTC);
 
-      assertThat(roundTrip(orders.quote(cart).tax(cart)))
+      assertThat(roundTrip(orders.quote(cart)))
           .allMatch(
               json -> json.contains("{\"percent\":8.875,\"net\":1000,\"tax\":89,\"gross\":1089}"));
-      assertThat(roundTrip(orders.taxes(List.of(order.id())).get(order.id())))
-          .allMatch(json -> json.contains("\"refunds\":{\"%s\":{".formatted(refund)));
+      assertThat(roundTrip(orders.details(order.id()).orElseThrow()))
+          .allMatch(json -> json.contains("\"creditNotes\":[{"));
       assertThat(roundTrip(shop.engine().reports().taxes(day, day, ZoneOffset.UTC)))
           .allMatch(json -> json.contains("\"%s\":[{\"percent\":8.875,".formatted(day)))
           .allMatch(json -> json.contains("{\"percent\":20,\"sales\":60,\"salesTax\":10,"))
@@ -132,27 +131,6 @@ final class EngineJacksonModulesTest {
       assertThat(roundTrip(shop.engine().catalog().search(ProductQuery.all())))
           .allMatch(
               json -> json.contains("\"lowestPrice\":40") && json.contains("\"pageCount\":1"));
-    }
-  }
-
-  @Test
-  void jsonOfAnOrderHasOnlyItsComponents() {
-    try (TestShop shop = TestShop.open()) {
-      Checkout cart =
-          Checkout.by(shop.user("Ada", 90).id()).item(shop.product("Mug", 40, 5).id(), 2);
-      Order order = shop.engine().orders().checkout(cart).orElseThrow();
-      ObjectMapper plain2 = new ObjectMapper().registerModule(new JavaTimeModule());
-      List<Map<?, ?>> written =
-          List.of(
-              jackson2.convertValue(order, Map.class),
-              plain2.convertValue(order, Map.class),
-              jackson3.convertValue(order, Map.class),
-              new JsonMapper().convertValue(order, Map.class));
-      Set<String> components =
-          Stream.of(Order.class.getRecordComponents())
-              .map(RecordComponent::getName)
-              .collect(toSet());
-      assertThat(written).allSatisfy(json -> assertThat(json.keySet()).isEqualTo(components));
     }
   }
 
@@ -184,11 +162,11 @@ final class EngineJacksonModulesTest {
   }
 
   @Test
-  void discoveryOfModulesChangesNoJson() throws Exception {
+  void modulesAreDiscovered() throws Exception {
     OrderId id = OrderId.of(7);
     assertThat(new ObjectMapper().findAndRegisterModules().writeValueAsString(id))
         .isEqualTo(JsonMapper.builder().findAndAddModules().build().writeValueAsString(id))
-        .isEqualTo("{\"value\":7}");
+        .isEqualTo("7");
   }
 
   @Test
@@ -206,25 +184,10 @@ final class EngineJacksonModulesTest {
   }
 
   @Test
-  void derivedFieldsAreOptInBecauseStrictReadersFailOnThem() throws Exception {
-    Object line = JsonSamples.of(RefundLine.class);
-    assertThat(roundTrip(line)).noneMatch(json -> json.contains("amount"));
-    String derived =
-        new ObjectMapper()
-            .registerModules(new EngineJackson2Module(), EngineJackson2Module.withDerivedFields())
-            .writeValueAsString(line);
-    assertThatThrownBy(() -> jackson2.readValue(derived, RefundLine.class))
-        .hasMessageContaining("Unrecognized field \"amount\"");
-  }
-
-  @Test
-  void totalsHaveDerivedNet() throws Exception {
-    ObjectMapper mapper =
-        new ObjectMapper().registerModule(EngineJackson2Module.withDerivedFields());
+  void totalsHaveTheirRevenue() throws Exception {
     var totals = (Totals) JsonSamples.of(Totals.class);
-    String json = mapper.writeValueAsString(totals);
-    assertThat(json).contains("\"net\":" + mapper.writeValueAsString(totals.net()));
-    assertThat(mapper.readValue(json, Totals.class)).isEqualTo(totals);
+    assertThat(jackson2.writeValueAsString(totals))
+        .contains("\"revenue\":" + jackson2.writeValueAsString(totals.revenue()));
   }
 
   @Test

@@ -15,7 +15,6 @@ import io.orderingengine.value.Money;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,39 +23,34 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests every data type of the API with both Jackson versions and the usual naming strategies. */
 final class NamingStrategiesTest {
-  private static final List<Naming> NAMINGS = namings(false);
-  private static final List<Naming> WITH_DERIVED_FIELDS = namings(true);
+  private static final List<Naming> NAMINGS = namings();
 
-  private static List<Naming> namings(boolean derived) {
+  private static List<Naming> namings() {
     return List.of(
-        new Naming("[a-zA-Z]+", "setAside", jackson2(null, derived), jackson3(null, derived)),
+        new Naming("[a-zA-Z]+", "setAside", jackson2(null), jackson3(null)),
         new Naming(
             "[a-z_]+",
             "set_aside",
-            jackson2(PropertyNamingStrategies.SNAKE_CASE, derived),
-            jackson3(tools.jackson.databind.PropertyNamingStrategies.SNAKE_CASE, derived)),
+            jackson2(PropertyNamingStrategies.SNAKE_CASE),
+            jackson3(tools.jackson.databind.PropertyNamingStrategies.SNAKE_CASE)),
         new Naming(
             "[a-z-]+",
             "set-aside",
-            jackson2(PropertyNamingStrategies.KEBAB_CASE, derived),
-            jackson3(tools.jackson.databind.PropertyNamingStrategies.KEBAB_CASE, derived)));
+            jackson2(PropertyNamingStrategies.KEBAB_CASE),
+            jackson3(tools.jackson.databind.PropertyNamingStrategies.KEBAB_CASE)));
   }
 
   private record Naming(String pattern, String setAside, ObjectMapper two, JsonMapper three) {}
 
-  private static ObjectMapper jackson2(PropertyNamingStrategy naming, boolean derived) {
+  private static ObjectMapper jackson2(PropertyNamingStrategy naming) {
     return new ObjectMapper()
-        .registerModules(
-            derived ? EngineJackson2Module.withDerivedFields() : new EngineJackson2Module(),
-            new JavaTimeModule(),
-            new Jdk8Module())
+        .registerModules(new EngineJackson2Module(), new JavaTimeModule(), new Jdk8Module())
         .setPropertyNamingStrategy(naming);
   }
 
-  private static JsonMapper jackson3(
-      tools.jackson.databind.PropertyNamingStrategy naming, boolean derived) {
+  private static JsonMapper jackson3(tools.jackson.databind.PropertyNamingStrategy naming) {
     return JsonMapper.builder()
-        .addModule(derived ? EngineJackson3Module.withDerivedFields() : new EngineJackson3Module())
+        .addModule(new EngineJackson3Module())
         .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .propertyNamingStrategy(naming)
         .build();
@@ -66,7 +60,7 @@ final class NamingStrategiesTest {
   @MethodSource("io.orderingengine.jackson.JsonSamples#types")
   void bothVersionsReadWhatEitherWrites(Class<?> type) throws Exception {
     Object value = JsonSamples.of(type);
-    for (Naming naming : Stream.concat(NAMINGS.stream(), WITH_DERIVED_FIELDS.stream()).toList()) {
+    for (Naming naming : NAMINGS) {
       for (String json :
           List.of(
               naming.two().writeValueAsString(value), naming.three().writeValueAsString(value))) {
@@ -108,7 +102,7 @@ final class NamingStrategiesTest {
   @MethodSource("io.orderingengine.jackson.JsonSamples#types")
   void derivedFieldsIncludeEveryAmount(Class<?> type) throws Exception {
     Object value = JsonSamples.of(type);
-    Naming naming = WITH_DERIVED_FIELDS.get(0);
+    Naming naming = NAMINGS.get(0);
     for (Method method : type.getMethods()) {
       boolean isAmount = method.getReturnType() == Money.class && method.getParameterCount() == 0;
       if (isAmount && JacksonMixIns.scalar(type) == null) {

@@ -29,11 +29,6 @@ final class ConflictTranslatingStore extends ForwardingStore {
   }
 
   @Override
-  public boolean canReplaceKeys() {
-    return store().canReplaceKeys();
-  }
-
-  @Override
   public @Nullable OrderingStore joined() {
     OrderingStore joined = translating(super::joined);
     return joined == null

@@ -36,12 +36,6 @@ final class OpenApiModelConverter implements ModelConverter {
           Money.class, "An amount in minor units, such as cents.",
           PageRequest.class, "A page token: n20 is the newest 20 items, and o20 the oldest 20.");
 
-  private final boolean hasDerivedFields;
-
-  OpenApiModelConverter(boolean hasDerivedFields) {
-    this.hasDerivedFields = hasDerivedFields;
-  }
-
   static boolean isEngineType(Class<?> type) {
     return type.getName().startsWith("io.orderingengine.")
         && (type.isRecord()
@@ -90,9 +84,7 @@ final class OpenApiModelConverter implements ModelConverter {
         .findFirst()
         .ifPresent(
             resolver ->
-                converters.add(
-                    converters.indexOf(resolver),
-                    new EngineTypeConverter(resolver, hasDerivedFields)));
+                converters.add(converters.indexOf(resolver), new EngineTypeConverter(resolver)));
     return next(type, context, converters.iterator());
   }
 
@@ -109,8 +101,7 @@ final class OpenApiModelConverter implements ModelConverter {
    * The converter that is inserted directly before Swagger's resolver. Handles the engine types
    * that the application's converters have not handled.
    */
-  private record EngineTypeConverter(ModelResolver resolver, boolean hasDerivedFields)
-      implements ModelConverter {
+  private record EngineTypeConverter(ModelResolver resolver) implements ModelConverter {
     @Override
     public @Nullable Schema<?> resolve(
         AnnotatedType type, ModelConverterContext context, Iterator<ModelConverter> chain) {
@@ -149,7 +140,7 @@ final class OpenApiModelConverter implements ModelConverter {
     /** Adds the properties that only the mix-ins declare, unless the schema already has them. */
     private Schema<?> addProperties(
         Class<?> type, Schema<?> schema, ModelConverterContext context) {
-      for (Method accessor : JacksonMixIns.addedProperties(type, hasDerivedFields)) {
+      for (Method accessor : JacksonMixIns.addedProperties(type)) {
         String name = jsonName(accessor.getName());
         if (schema.getProperties() == null || !schema.getProperties().containsKey(name)) {
           var property =

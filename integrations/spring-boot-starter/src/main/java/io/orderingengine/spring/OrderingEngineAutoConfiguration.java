@@ -145,7 +145,6 @@ class OrderingEngineAutoConfiguration {
         OrderingEngine.builder()
             .store(new ConflictTranslatingStore(store))
             .clock(clock.getIfUnique(Clock::systemUTC))
-            .metadataEvents(properties.metadataEvents())
             .sharedRefunds(properties.sharedRefunds())
             .commandTimeout(properties.commandTimeout())
             .unpaidOrdersExpireAfter(properties.unpaidOrdersExpireAfter())

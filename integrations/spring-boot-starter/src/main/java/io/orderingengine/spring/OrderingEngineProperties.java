@@ -32,7 +32,6 @@ import org.springframework.util.unit.DataSize;
  * @param events Switches the transactional outbox on for all applications of the shop; with false,
  *     this application delivers no events. By default, an OrderingEventHandler bean switches it on,
  *     and other applications follow the shop.
- * @param metadataEvents Whether a change of an order's metadata writes an event, if events are on.
  * @param sharedRefunds Whether refunds of new orders are split proportionally between the balance
  *     and provider payments. By default provider payments are refunded first.
  * @param bestSellers Switches the counting for catalog().bestSellers() on for all applications of
@@ -52,8 +51,6 @@ import org.springframework.util.unit.DataSize;
  *     deleted.
  * @param problemDetails Whether the engine's rejections and exceptions are returned as problem
  *     details (RFC 9457).
- * @param jsonDerivedFields Whether JSON has each rejection's code and message, and calculated
- *     amounts such as a refund line's amount.
  * @param maxCartSize Maximum size of a request body that contains checkout items, on Spring MVC.
  */
 @ConfigurationProperties("ordering-engine")
@@ -68,7 +65,6 @@ record OrderingEngineProperties(
     @DefaultValue("true") boolean reserveConnections,
     @DefaultValue("true") boolean switchMultiQueries,
     @Nullable Boolean events,
-    @DefaultValue("true") boolean metadataEvents,
     @DefaultValue("false") boolean sharedRefunds,
     @Nullable Boolean bestSellers,
     @DefaultValue("10s") @DurationUnit(SECONDS) Duration commandTimeout,
@@ -80,7 +76,6 @@ record OrderingEngineProperties(
     @DefaultValue("true") boolean jobs,
     @DurationUnit(SECONDS) @Nullable Duration forgetKeysAfter,
     @DefaultValue("true") boolean problemDetails,
-    @DefaultValue("false") boolean jsonDerivedFields,
     @DefaultValue("1MB") DataSize maxCartSize) {
   OrderingEngineProperties {
     if (forgetKeysAfter != null && forgetKeysAfter.compareTo(Duration.ZERO) <= 0) {

@@ -5,7 +5,6 @@ import io.orderingengine.jackson.EngineJackson2Module;
 import io.orderingengine.jackson.EngineJackson3Module;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.JacksonModule;
@@ -16,20 +15,12 @@ import tools.jackson.databind.JacksonModule;
  */
 @AutoConfiguration
 class OrderingJsonAutoConfiguration {
-  static final String DERIVED_FIELDS = "ordering-engine.json-derived-fields";
-
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(Module.class)
   static class Jackson2 {
     @Bean
     Module orderingEngineJackson2Module() {
-      return new OrderingJackson2Module();
-    }
-
-    @Bean
-    @ConditionalOnProperty(name = DERIVED_FIELDS, havingValue = "true")
-    Module orderingEngineJackson2DerivedFields() {
-      return EngineJackson2Module.withDerivedFields();
+      return new EngineJackson2Module();
     }
   }
 
@@ -38,13 +29,7 @@ class OrderingJsonAutoConfiguration {
   static class Jackson3 {
     @Bean
     JacksonModule orderingEngineJackson3Module() {
-      return new OrderingJackson3Module();
-    }
-
-    @Bean
-    @ConditionalOnProperty(name = DERIVED_FIELDS, havingValue = "true")
-    JacksonModule orderingEngineJackson3DerivedFields() {
-      return EngineJackson3Module.withDerivedFields();
+      return new EngineJackson3Module();
     }
   }
 }

@@ -9,7 +9,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
 
 /**
  * Adds the engine's JSON format and problem details to the OpenAPI document, if springdoc is
@@ -21,12 +20,11 @@ import org.springframework.core.env.Environment;
 @ConditionalOnProperty(name = "springdoc.api-docs.enabled", matchIfMissing = true)
 class OrderingOpenApiAutoConfiguration {
   @Bean
-  OpenApiModelConverter orderingOpenApiSchemas(Environment settings) {
+  OpenApiModelConverter orderingOpenApiSchemas() {
     // Prevents springdoc from expanding ids in a @ParameterObject into "userId.value".
     SpringDocUtils.getConfig()
         .addSimpleTypePredicateForParameterObject(OpenApiModelConverter::isScalar);
-    return new OpenApiModelConverter(
-        Boolean.parseBoolean(settings.getProperty(OrderingJsonAutoConfiguration.DERIVED_FIELDS)));
+    return new OpenApiModelConverter();
   }
 
   @Bean

@@ -18,11 +18,6 @@ final class RollbackEnforcingStore extends ForwardingStore {
   }
 
   @Override
-  public boolean canReplaceKeys() {
-    return store().canReplaceKeys();
-  }
-
-  @Override
   public void abort(HostTransactionLostException lost) {
     super.abort(lost);
     if (TransactionSynchronizationManager.isSynchronizationActive()) {

@@ -12,7 +12,7 @@
  *   }
  *
  *   Order buy(Checkout cart, String idempotencyKey) {
- *     return engine.orders().checkout(cart, idempotencyKey).orElseThrow();
+ *     return engine.orders().place(cart, idempotencyKey).orElseThrow();
  *   }
  * }
  * }</pre>

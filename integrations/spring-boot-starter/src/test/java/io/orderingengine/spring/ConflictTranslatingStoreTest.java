@@ -67,12 +67,6 @@ final class ConflictTranslatingStoreTest {
     return catchThrowable(() -> failing(failure).joined().commit(Changes.none()));
   }
 
-  @Test
-  void replacesKeysOnlyIfTheWrappedStoreDoes() {
-    assertThat(new ConflictTranslatingStore(InMemoryStore.create()).canReplaceKeys()).isTrue();
-    assertThat(failing(new IllegalStateException()).canReplaceKeys()).isFalse();
-  }
-
   static Stream<StoreException> conflicts() {
     var cause = new SQLException("deadlock", "40001");
     return Stream.of(

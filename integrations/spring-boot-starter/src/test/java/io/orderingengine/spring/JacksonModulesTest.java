@@ -20,7 +20,6 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
-import io.orderingengine.order.OrderNotFound;
 import io.orderingengine.order.Refund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
@@ -127,7 +126,7 @@ final class JacksonModulesTest {
       Order placed = engine.orders().place(cart).orElseThrow();
       PaymentEvent received = PaymentEvent.received("card", placed.toPay());
       Order paid = engine.payments().record(placed.id(), received).orElseThrow();
-      Refund refund = engine.orders().refund(paid.id(), Money.of(300)).orElseThrow();
+      Refund refund = engine.orders().refundGoodwill(paid.id(), Money.of(300)).orElseThrow();
       PendingRefund pending = engine.payments().pendingRefunds(paid.id()).get(0);
       RecordedPaymentEvent recorded = engine.payments().history(paid.id()).get(0);
       Map<OrderId, OrderAccount> accounts = engine.orders().accounts(List.of(paid.id()));
@@ -138,7 +137,7 @@ final class JacksonModulesTest {
         assertThat(mapper.write(refund)).contains("\"deducted\":0", "\"amount\":300");
         assertThat(mapper.write(accounts))
             .startsWith("{\"" + paid.id().value() + "\":{")
-            .contains("\"sales\":8940", "\"net\":8640", "\"writtenOff\":0");
+            .contains("\"sales\":8940", "\"revenue\":8640", "\"writtenOff\":0");
         for (Object value : List.of(paid, refund, pending, recorded, accounts.get(paid.id()))) {
           assertThat(mapper.read(mapper.write(value), value.getClass())).isEqualTo(value);
         }
@@ -176,20 +175,8 @@ final class JacksonModulesTest {
     String json = new ObjectMapper().writeValueAsString(Money.of(7));
     assertThatThrownBy(() -> new ObjectMapper().readValue(json, Money.class))
         .isInstanceOf(UnrecognizedPropertyException.class);
-    ObjectMapper mapper = new ObjectMapper().registerModule(new OrderingJackson2Module());
+    ObjectMapper mapper = new ObjectMapper().registerModule(new EngineJackson2Module());
     assertThat(mapper.readValue(json, Money.class)).isEqualTo(Money.of(7));
-  }
-
-  @Test
-  void rejectionHasItsCodeOnlyWithTheSpringFreeModule() throws Exception {
-    var rejection = new OrderNotFound(OrderId.of(7));
-    for (Mapper mapper : WITH_FOUND_MODULES) {
-      assertThat(mapper.write(rejection)).isEqualTo("{\"orderId\":7}");
-    }
-    ObjectMapper both =
-        new ObjectMapper()
-            .registerModules(new OrderingJackson2Module(), new EngineJackson2Module());
-    assertThat(both.writeValueAsString(rejection)).contains("\"orderId\":7", "ORDER_NOT_FOUND");
   }
 
   @Test
@@ -201,7 +188,7 @@ final class JacksonModulesTest {
       UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
       OrderId id = engine.orders().place(Checkout.by(ada).item(mug, 1)).orElseThrow().id();
       engine.payments().record(id, PaymentEvent.received("card", Money.of(3_000))).orElseThrow();
-      Refund refund = engine.orders().refund(id, Money.of(300)).orElseThrow();
+      Refund refund = engine.orders().refundGoodwill(id, Money.of(300)).orElseThrow();
       Map<String, Object> values =
           Map.of(
               "refundedAmount", engine.orders().find(id).orElseThrow(),

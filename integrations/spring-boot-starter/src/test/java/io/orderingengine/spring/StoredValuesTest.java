@@ -101,7 +101,7 @@ final class StoredValuesTest {
       9HhzcgAdaW8ub3JkZXJpbmdlbmdpbmUudXNlci5Vc2VySWQAAAAAAAAAAAIAAUoABXZhbHVleHAAAAAAAAAAAQ==""";
 
   /** A mapper that rejects unknown properties. */
-  private interface Reader {
+  interface Reader {
     <T> T read(String json, Class<T> type) throws Exception;
   }
 
@@ -115,28 +115,19 @@ final class StoredValuesTest {
         .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
   }
 
-  static Stream<Named<Reader>> starterReaders() {
+  static Stream<Named<Reader>> readers() {
     return Stream.of(
-        Named.of("starter 2", jackson2(new OrderingJackson2Module())::readValue),
-        Named.of("starter 3", jackson3(new OrderingJackson3Module()).build()::readValue));
-  }
-
-  static Stream<Named<Reader>> plainReaders() {
-    return Stream.of(
-        Named.of("plain 2", jackson2(new EngineJackson2Module())::readValue),
-        Named.of("plain 3", jackson3(new EngineJackson3Module()).build()::readValue),
-        Named.of("derived 2", jackson2(EngineJackson2Module.withDerivedFields())::readValue),
-        Named.of(
-            "derived 3", jackson3(EngineJackson3Module.withDerivedFields()).build()::readValue));
+        Named.of("Jackson 2", jackson2(new EngineJackson2Module())::readValue),
+        Named.of("Jackson 3", jackson3(new EngineJackson3Module()).build()::readValue));
   }
 
   @ParameterizedTest
-  @MethodSource({"starterReaders", "plainReaders"})
+  @MethodSource("readers")
   void jsonWithToReturnLoads(Reader mapper) throws Exception {
     Order order = mapper.read(ORDER, Order.class);
     assertThat(order.status()).isEqualTo(OrderStatus.CANCELLED);
     assertThat(order.paymentAmount()).isEqualTo(Money.of(2_000));
-    assertThat(order.refundedAmount()).isEqualTo(Money.of(300));
+    assertThat(order.otherRefunds()).isEqualTo(Money.of(300));
     assertThat(order.toPay()).isEqualTo(Money.ZERO);
     Refund refund = mapper.read(REFUND, Refund.class);
     assertThat(refund.amount()).isEqualTo(Money.of(300));
@@ -146,14 +137,14 @@ final class StoredValuesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("plainReaders")
+  @MethodSource("readers")
   void rejectionWithToReturnAndCodeLoads(Reader mapper) throws Exception {
     assertThat(mapper.read(NOT_PAYABLE_WITH_CODE, NotPayable.class))
         .isEqualTo(new NotPayable(OrderId.of(9), OrderStatus.CANCELLED));
   }
 
   @ParameterizedTest
-  @MethodSource({"starterReaders", "plainReaders"})
+  @MethodSource("readers")
   void otherUnknownPropertiesAreStillRejected(Reader mapper) {
     assertThatThrownBy(() -> mapper.read(ORDER.replace("toReturn", "toKeep"), Order.class))
         .hasMessageContainingAll("Unrecognized", "toKeep");
@@ -187,15 +178,20 @@ final class StoredValuesTest {
     ObjectMapper mapper =
         new ObjectMapper()
             .addMixIn(Order.class, WithoutPayment.class)
-            .registerModules(new OrderingJackson2Module(), new JavaTimeModule());
+            .registerModules(new EngineJackson2Module(), new JavaTimeModule());
     assertThat(mapper.writeValueAsString(mapper.readValue(ORDER, Order.class)))
         .contains("paymentAmount")
         .doesNotContain("pi_1", "toReturn");
+    JsonMapper three =
+        jackson3(new EngineJackson3Module()).addMixIn(Order.class, WithoutPayment.class).build();
+    assertThat(three.writeValueAsString(three.readValue(ORDER, Order.class)))
+        .contains("paymentAmount")
+        .doesNotContain("pi_1");
   }
 
   /** JSON can hold a cart's items, but never a {@link Checkout}. */
   @ParameterizedTest
-  @MethodSource({"starterReaders", "plainReaders"})
+  @MethodSource("readers")
   void cartItemsLoad(Reader mapper) throws Exception {
     assertThat(mapper.read(CART_ITEMS, CheckoutItem[].class))
         .containsExactly(new CheckoutItem(ProductOptionId.of(3), 2));

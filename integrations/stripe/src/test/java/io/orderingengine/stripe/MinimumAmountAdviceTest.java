@@ -26,7 +26,7 @@ final class MinimumAmountAdviceTest extends StripeFixture {
   private void waive() {
     Money due = engine.orders().acceptUnpaid(order).orElseThrow().toPay();
     if (due.isPositive()) {
-      engine.orders().refund(order, due).orElseThrow();
+      engine.orders().refundGoodwill(order, due).orElseThrow();
     }
   }
 

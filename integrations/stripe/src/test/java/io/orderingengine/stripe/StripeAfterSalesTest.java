@@ -3,6 +3,7 @@ package io.orderingengine.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -11,6 +12,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests what Stripe receives after store credit, exchanges and waivers. */
@@ -20,7 +22,7 @@ final class StripeAfterSalesTest extends StripeFixture {
   @Test
   void onlyTheUncreditedValueOfAReplacementReturnsToTheCard() throws Exception {
     String payment = pay();
-    engine.orders().asStoreCredit().refund(order, Money.of(300)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(300)).orElseThrow();
     shipAndExchange();
     deliver(SUCCEEDED, payment);
     runMaintenanceAfter(Duration.ofHours(1));
@@ -32,7 +34,13 @@ final class StripeAfterSalesTest extends StripeFixture {
     runMaintenanceAfter(Duration.ofHours(1));
     assertThat(account.requests()).isEqualTo(requests);
 
-    engine.orders().refundItems(order, List.of(ReturnedItem.toStock(large, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(
+            order,
+            NewRefund.empty().item(ReturnedItem.toStock(large, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
     runMaintenanceAfter(Duration.ofHours(1));
     deliver("charge.refunded", payment);
     assertThat(account.all("refund", "amount")).containsExactly(700L);
@@ -42,7 +50,7 @@ final class StripeAfterSalesTest extends StripeFixture {
   @Test
   void dashboardRefundIsNotMatchedWithCreditOfTheSameAmount() throws Exception {
     String payment = pay();
-    engine.orders().asStoreCredit().refund(order, Money.of(300)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(order, Money.of(300)).orElseThrow();
     refund(payment, 300, "succeeded");
     deliver("charge.refunded", payment);
     assertThat(current().heldFromProviders()).isEqualTo(Money.of(400));

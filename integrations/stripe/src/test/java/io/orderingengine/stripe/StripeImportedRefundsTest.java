@@ -37,7 +37,7 @@ final class StripeImportedRefundsTest extends StripeFixture {
     account.set(payment, "status", "succeeded");
     account.set(payment, "amount_received", 15_000L);
     deliver(SUCCEEDED, payment);
-    imported.orders().refund(id, Money.of(5_000)).orElseThrow();
+    imported.orders().refundGoodwill(id, Money.of(5_000)).orElseThrow();
     long pending = imported.payments().pendingRefunds(id).get(0).id();
     RepaymentRow row = store.queries().find(Table.REPAYMENTS, pending);
     Object[] sent =

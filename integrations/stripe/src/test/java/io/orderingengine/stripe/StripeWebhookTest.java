@@ -204,7 +204,7 @@ final class StripeWebhookTest extends StripeFixture {
   void earlierRefundIsNotDeductedTwiceWhenDisputeIsLost(String settled, long out, long back)
       throws Exception {
     String payment = pay();
-    engine.orders().refund(order, Money.of(300), "goodwill").orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(300), "goodwill").orElseThrow();
     assertThat(shop.runMaintenance().sentRefunds()).isEqualTo(1);
     dispute(
         payment,

@@ -132,7 +132,7 @@ final class VerifiedShop implements AutoCloseable {
         orders++;
       }
       case REFUND -> {
-        engine.orders().refund(refundable, Money.of(1)).orElseThrow();
+        engine.orders().refundGoodwill(refundable, Money.of(1)).orElseThrow();
         refunds++;
       }
       case QUERY ->

@@ -278,7 +278,7 @@ class SharedRequestsTest {
           .catalog()
           .changePrice(ada.option(), Money.of(30 + name.length() + executed.get()))
           .orElseThrow();
-      otherProcess.orders().refund(ada.order, Money.of(1)).orElseThrow();
+      otherProcess.orders().refundGoodwill(ada.order, Money.of(1)).orElseThrow();
 
       Future<Object> second = start("second", () -> read.apply(ada));
       resume.complete(true);

@@ -68,7 +68,7 @@ class AccountQueriesTest {
     int before = recorder.count();
     assertThat(engine.orders().accounts(ids).values())
         .hasSameSizeAs(ids)
-        .allMatch(account -> account.net().equals(Money.of(700)));
+        .allMatch(account -> account.revenue().equals(Money.of(700)));
     return recorder.count() - before;
   }
 

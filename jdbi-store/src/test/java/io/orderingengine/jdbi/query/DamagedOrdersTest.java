@@ -16,6 +16,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
@@ -97,7 +98,7 @@ class DamagedOrdersTest {
     OrderId id = pay();
     engine
         .orders()
-        .refundItems(id, List.of(ReturnedItem.toStock(mug, 1)), "return-" + id)
+        .grantRefund(id, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), "return-" + id)
         .orElseThrow();
     return id;
   }
@@ -144,10 +145,10 @@ class DamagedOrdersTest {
 
     assertNames(damaged, () -> engine.reports().taxes(DAY, DAY, ZoneOffset.UTC));
     assertNames(damaged, () -> engine.reports().charges(DAY, DAY, ZoneOffset.UTC));
-    assertNames(damaged, () -> engine.reports().netTax(List.of(damaged)));
-    assertNames(damaged, () -> engine.orders().taxes(List.of(damaged)));
+    assertNames(damaged, () -> engine.orders().account(damaged));
+
     assertNames(damaged, () -> engine.orders().details(damaged));
-    assertNames(damaged, () -> engine.orders().refunds(damaged));
+
     assertAuditLists(damaged);
   }
 
@@ -162,7 +163,7 @@ class DamagedOrdersTest {
     assertNames(damaged, () -> engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(2)));
     assertNames(damaged, () -> engine.reports().totals(DAY, DAY, ZoneOffset.UTC));
     assertNames(damaged, () -> engine.reports().taxes(DAY, DAY, ZoneOffset.UTC));
-    assertNames(damaged, () -> engine.reports().paymentEvents(List.of(damaged)));
+    assertNames(damaged, () -> engine.reports().paymentEvents(DAY, DAY, ZoneOffset.UTC).toList());
     assertThat(
             engine
                 .reports()
@@ -262,7 +263,7 @@ class DamagedOrdersTest {
     assertNames(damaged, () -> engine.orders().history(damaged));
     assertNames(damaged, () -> engine.payments().pendingRefunds(damaged));
     assertNames(damaged, () -> engine.payments().pendingRefunds(PageRequest.oldestFirst(9)));
-    assertNames(damaged, () -> engine.reports().paymentEvents(List.of(damaged)));
+    assertNames(damaged, () -> engine.reports().paymentEvents(DAY, DAY, ZoneOffset.UTC).toList());
     assertNames(damaged, () -> engine.orders().cancel(damaged).orElseThrow());
   }
 }

@@ -23,6 +23,7 @@ import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.StatementRecorder;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.ReturnedItem;
@@ -220,7 +221,10 @@ class IndexUsageTest {
     Order byCard = engine.orders().place(cart).orElseThrow();
     TestPayments.payByCard(engine, byCard, "card-" + run);
     var mugBack = ReturnedItem.toStock(option, 1);
-    engine.orders().refundItems(byCard.id(), List.of(mugBack), "back-" + run).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(byCard.id(), NewRefund.empty().item(mugBack), "back-" + run)
+        .orElseThrow();
     engine.balances().withdraw(ada, Money.of(1), "out-" + run).orElseThrow();
     engine.orders().place(cart).orElseThrow();
     clock.advance(Duration.ofHours(1));

@@ -282,7 +282,7 @@ class ReportBenchmark {
             "totals of the year",
             () -> {
               Totals year = reports.totals(FIRST, FIRST.plusDays(365), ZONE).total();
-              assertThat(year.net().total()).isEqualTo(Money.of(revenue));
+              assertThat(year.revenue().total()).isEqualTo(Money.of(revenue));
               return year.orders();
             });
   }

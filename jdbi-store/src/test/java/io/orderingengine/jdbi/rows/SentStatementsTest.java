@@ -15,6 +15,7 @@ import io.orderingengine.jdbi.fixture.JdbcProxy;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -104,7 +105,10 @@ class SentStatementsTest {
         OrderId order = engine.orders().checkout(cart, "order").orElseThrow().id();
         String checkout = drainStatements("A checkout of two items with a coupon");
         List<ReturnedItem> back = List.of(ReturnedItem.toStock(options.get(0).id(), 1));
-        engine.orders().refundItems(order, back, "refund of " + name).orElseThrow();
+        engine
+            .orders()
+            .grantRefund(order, NewRefund.empty().items(back), "refund of " + name)
+            .orElseThrow();
         text = issue + checkout + drainStatements("A refund of one item");
       }
       return text + cardPayment(engine, options.get(0));

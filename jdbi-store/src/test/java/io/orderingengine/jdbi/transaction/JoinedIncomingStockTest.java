@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MARIADB;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +15,7 @@ import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -117,7 +119,7 @@ class JoinedIncomingStockTest {
 
       shop.after(
           () -> other.setStockOnHand(lp, 2).orElseThrow(),
-          () -> orders.refundItems(order, List.of(unit)).orElseThrow());
+          () -> orders.grantRefund(order, NewRefund.empty().item(unit), newKey()).orElseThrow());
       shop.after(
           () -> other.setStockOnHand(lp, 3).orElseThrow(),
           () -> orders.exchange(order, unit, cd, "other").orElseThrow());

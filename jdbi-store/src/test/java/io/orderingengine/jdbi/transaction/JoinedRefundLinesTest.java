@@ -1,12 +1,15 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
@@ -24,18 +27,24 @@ class JoinedRefundLinesTest {
       OrderId order = shop.otherProcess.orders().checkout(cart).orElseThrow().id();
       List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
 
-      shop.otherProcess.orders().refundItems(order, one).orElseThrow();
+      shop.otherProcess
+          .orders()
+          .grantRefund(order, NewRefund.empty().items(one), newKey())
+          .orElseThrow();
 
-      List<ItemizedRefund> seen =
+      List<CreditNote> seen =
           shop.inTransaction(
               () -> {
-                shop.engine.orders().refundItems(order, one).orElseThrow();
-                return shop.engine.orders().refunds(order);
+                shop.engine
+                    .orders()
+                    .grantRefund(order, NewRefund.empty().items(one), newKey())
+                    .orElseThrow();
+                return TestReads.creditNotes(shop.engine, order);
               });
 
-      assertThat(shop.otherProcess.orders().refunds(order))
+      assertThat(TestReads.creditNotes(shop.otherProcess, order))
           .isEqualTo(seen)
-          .extracting(ItemizedRefund::charges)
+          .map(note -> TestReads.charges(note))
           .containsExactly(Money.of(3), Money.of(4));
       assertThat(shop.otherProcess.audit().drifts()).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.transaction;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static io.orderingengine.jdbi.fixture.AgroalJtaPools.REGISTRY;
 import static io.orderingengine.jdbi.fixture.AgroalJtaPools.TRANSACTIONS;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.H2;
@@ -39,7 +40,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Iterator;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -78,8 +78,8 @@ class LostTransactionTest {
 
   private void refundChangedOrder(OrderingEngine joined, OrderId order) {
     assertThat(joined.orders().find(order)).isPresent();
-    other.engine.orders().refund(order, Money.of(1)).orElseThrow();
-    joined.orders().refund(order, Money.of(1)).orElseThrow();
+    other.engine.orders().refundGoodwill(order, Money.of(1)).orElseThrow();
+    joined.orders().refundGoodwill(order, Money.of(1)).orElseThrow();
   }
 
   /**
@@ -110,7 +110,7 @@ class LostTransactionTest {
   }
 
   private void retryHiddenCheckout(OrderingEngine joined) {
-    String key = UUID.randomUUID().toString();
+    String key = newKey();
     assertThat(joined.orders().find(OrderId.of(987_654_321))).isEmpty();
     other.buy(key).orElseThrow();
     joined.orders().checkout(Checkout.by(other.user).item(other.mug, 1), key).orElseThrow();

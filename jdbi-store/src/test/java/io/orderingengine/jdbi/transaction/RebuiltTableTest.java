@@ -61,7 +61,7 @@ class RebuiltTableTest {
   @OnEachDatabase({MARIADB, MYSQL})
   void reportIsRetried(DatabaseKind kind) throws Exception {
     open(kind);
-    shop.otherProcess.orders().refund(order.id(), Money.of(1)).orElseThrow();
+    shop.otherProcess.orders().refundGoodwill(order.id(), Money.of(1)).orElseThrow();
     LocalDate today = LocalDate.now(ZoneOffset.UTC);
     Callable<?> report =
         () -> shop.engine.reports().totals(today.minusDays(1), today, ZoneOffset.UTC);

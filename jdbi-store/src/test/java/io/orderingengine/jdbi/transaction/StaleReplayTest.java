@@ -32,6 +32,6 @@ class StaleReplayTest {
   }
 
   private static Refund credit(OrderingEngine engine, OrderId order) {
-    return engine.orders().asStoreCredit().refund(order, Money.of(40), "k").orElseThrow();
+    return engine.orders().asStoreCredit().refundGoodwill(order, Money.of(40), "k").orElseThrow();
   }
 }

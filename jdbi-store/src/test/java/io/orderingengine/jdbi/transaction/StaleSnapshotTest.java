@@ -246,8 +246,8 @@ class StaleSnapshotTest {
     assertThatThrownBy(
             () ->
                 shop.after(
-                    () -> other.orders().refund(id, Money.of(30)).orElseThrow(),
-                    () -> engine.orders().refund(id, Money.of(20))))
+                    () -> other.orders().refundGoodwill(id, Money.of(30)).orElseThrow(),
+                    () -> engine.orders().refundGoodwill(id, Money.of(20))))
         .isInstanceOf(HostTransactionLostException.class);
     assertThat(other.balances().find(ada).orElseThrow().amount()).isEqualTo(Money.of(30));
   }

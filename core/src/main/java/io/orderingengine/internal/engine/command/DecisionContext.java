@@ -1,6 +1,5 @@
 package io.orderingengine.internal.engine.command;
 
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.Changes;
@@ -10,6 +9,7 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
 import io.orderingengine.spi.SalesRow;
+import io.orderingengine.spi.StoredSubtype;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import java.time.Duration;
@@ -188,13 +188,13 @@ public final class DecisionContext implements Rows {
   }
 
   /** Writes an event with a subtype for a coupon or a product option. */
-  public void emit(EventType type, EventSubtype subtype, long subjectId) {
+  public void emit(EventType type, StoredSubtype subtype, long subjectId) {
     insert(
         Table.EVENTS, EventRow.about(nextId(), type, subjectId, 0, 0, 0, now).withSubtype(subtype));
   }
 
   /** Writes an event for an order. {@code order} is the row after the change. */
-  public void emit(EventType type, @Nullable EventSubtype subtype, OrderRow order, long amount) {
+  public void emit(EventType type, @Nullable StoredSubtype subtype, OrderRow order, long amount) {
     insert(
         Table.EVENTS,
         EventRow.about(nextId(), type, order.id(), order.userId(), amount, order.version(), now)

@@ -8,7 +8,6 @@ import io.orderingengine.spi.LockingReads;
 import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.Rows;
-import io.orderingengine.spi.SettingRow;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UniqueKey;
 import java.time.Instant;
@@ -81,7 +80,7 @@ final class RefreshableRows implements RowsWithSnapshot {
     for (Table<? extends Row> table : keys.tables()) {
       for (long id : keys.ids(table).toArray()) {
         if (!READ_ONLY_TABLES.contains(table)
-            || (find(table, id) == null && !isOnlyMarked(table, id))) {
+            || (find(table, id) == null && !isOnlyMarked(table))) {
           add(table, id, wanted);
         }
       }
@@ -91,12 +90,10 @@ final class RefreshableRows implements RowsWithSnapshot {
 
   /**
    * Returns whether a command reads this row only to insert it if it is missing. The commit
-   * tolerates a row that is newer than the snapshot, and locking the gap could deadlock. The
-   * setting of the first payment is reread, or a repeated payment would insert it and so count as a
-   * change to a stale order.
+   * tolerates a row that is newer than the snapshot, and locking the gap could deadlock.
    */
-  private static boolean isOnlyMarked(Table<?> table, long id) {
-    return table == Table.SETTINGS && id != SettingRow.REFUND_TRACKING;
+  private static boolean isOnlyMarked(Table<?> table) {
+    return table == Table.SETTINGS;
   }
 
   /**

@@ -168,13 +168,7 @@ public final class ShopSwitches {
    */
   void commit(Changes changes, SwitchState known) {
     try {
-      if (store.checksUnusedSettingId()) {
-        store.commit(changes.withUnusedSettingId(known.nextId()));
-      } else if (store.queries().find(Table.SETTINGS, known.nextId()) == null) {
-        store.commit(changes);
-      } else {
-        throw new StoreGuardException("another process has changed the shop's settings");
-      }
+      store.commit(changes.withUnusedSettingId(known.nextId()));
     } catch (StoreGuardException failure) {
       guardFailures.incrementAndGet();
       throw failure;

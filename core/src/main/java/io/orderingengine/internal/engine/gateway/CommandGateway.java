@@ -88,15 +88,10 @@ public final class CommandGateway {
     return run(new KeyedCommand<>(command, key));
   }
 
-  /** Validates and runs the command, unless the store could keep finding the row by its old id. */
+  /** Validates and runs the command. */
   public <T> Outcome<T> changeExternalId(ChangeExternalId<?, T> command) {
     if (command.externalId() != null) {
       Require.text("externalId", command.externalId(), Require.TEXT);
-    }
-    if (!executions.context().store().canReplaceKeys()) {
-      throw new UnsupportedOperationException(
-          "this store cannot change external ids: implement OrderingStore.canReplaceKeys() in the"
-              + " store, and in each ForwardingStore that wraps it");
     }
     return run(command);
   }

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.order.history;
 
-import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
@@ -10,16 +9,14 @@ import io.orderingengine.internal.order.mapper.RefundSequence;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.order.model.NoteAmounts;
+import io.orderingengine.internal.order.model.OrderTax;
 import io.orderingengine.internal.order.model.RefundPlan;
 import io.orderingengine.internal.order.model.ReturnedLine;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.CreditNoteLine;
-import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.OrderTax;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxedAmount;
 import io.orderingengine.spi.OrderItemRow;
@@ -30,8 +27,6 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,8 +43,8 @@ public final class CreditNotes {
           .and(OrderParts.CREDIT_NOTES.and(OrderParts.TAX))
           .expecting(OrderParts.CREDIT_NOTES.and(OrderParts.TAX));
 
-  /** The rows for {@link #itemized}. Only the history has the time of a cancellation. */
-  public static final OrderSelection FOR_ITEMIZED =
+  /** The rows for {@link #list}. Only the history has the time of a cancellation. */
+  public static final OrderSelection FOR_LIST =
       OrderSelection.of(
               OrderParts.CREDIT_NOTES,
               rows ->
@@ -102,18 +97,7 @@ public final class CreditNotes {
     return notes;
   }
 
-  /** Returns the tax of the order and of its notes, or null if it has no rates. */
-  public @Nullable OrderTax tax() {
-    OrderTax tax = taxWithReductions();
-    if (tax == null) {
-      return null;
-    }
-    Map<Long, TaxBreakdown> notes = new LinkedHashMap<>(tax.refunds());
-    all().forEach(note -> notes.computeIfPresent(note.id(), (id, whole) -> ofReturns(whole, note)));
-    return new OrderTax(tax.order(), notes);
-  }
-
-  /** Returns a breakdown whose lines are those of the {@link ItemizedRefund}. */
+  /** Returns a breakdown with only the lines of a note's returned units. */
   private static TaxBreakdown ofReturns(TaxBreakdown tax, NoteAmounts note) {
     return new TaxBreakdown(
         tax.pricesIncludeTax(),
@@ -125,8 +109,8 @@ public final class CreditNotes {
         tax.gross());
   }
 
-  /** Returns the tax, in which each note's lines end with its reductions. */
-  public @Nullable OrderTax taxWithReductions() {
+  /** Returns the tax of the order and of its notes, or null if it has no rates. */
+  public @Nullable OrderTax tax() {
     return taxOf(all());
   }
 
@@ -135,55 +119,23 @@ public final class CreditNotes {
     return rows == null ? null : rows.decode(loaded.row(), order.facts().goods(), notes);
   }
 
-  /** Returns the public form of the notes. */
-  public List<ItemizedRefund> itemized() {
-    List<ItemizedRefund> all = new ArrayList<>();
-    refunds.forEach(row -> all.add(view(of(row), row.createdAt(), /* isCancellation= */ false)));
-    if (hasCancellation(loaded.rows())) {
-      OrderHistories.of(loaded).stream()
-          .filter(entry -> entry.type() == OrderHistoryType.CANCELLED)
-          .forEach(
-              entry -> all.add(view(ofCancellation(), entry.time(), /* isCancellation= */ true)));
-    }
-    return List.copyOf(all);
-  }
-
-  private ItemizedRefund view(NoteAmounts note, Instant time, boolean isCancellation) {
-    return new ItemizedRefund(
-        note.id(),
-        order.facts().id(),
-        isCancellation,
-        time,
-        Money.of(note.amount()),
-        Money.of(note.deducted()),
-        note.lines().stream().map(this::line).toList(),
-        Money.of(note.fee()),
-        Money.of(note.amount() - note.itemized()));
-  }
-
   private OrderItemRow item(long id) {
     return Optional.ofNullable(items.get(id)).orElseThrow();
   }
 
-  private RefundLine line(ReturnedLine line) {
-    OrderItemRow item = item(line.lineId());
-    return new RefundLine(
-        item.id(),
-        ProductOptionId.of(item.productDetailId()),
-        item.name(),
-        line.units(),
-        Money.of(line.price()),
-        Money.of(line.discountShare()),
-        Money.of(line.charge()),
-        Money.of(line.withheld()));
-  }
-
-  /** Returns the notes with their parts, given the result of {@link #taxWithReductions}. */
+  /** Returns the notes with their parts, given the result of {@link #tax}. */
   List<CreditNote> list(@Nullable OrderTax tax) {
-    Iterator<NoteAmounts> amounts = all().iterator();
-    return itemized().stream()
-        .map(each -> note(amounts.next(), each.createdAt(), each.cancellation(), tax))
-        .toList();
+    List<CreditNote> notes = new ArrayList<>();
+    refunds.forEach(
+        row -> notes.add(note(of(row), row.createdAt(), /* isCancellation= */ false, tax)));
+    if (hasCancellation(loaded.rows())) {
+      OrderHistories.of(loaded).stream()
+          .filter(entry -> entry.type() == OrderHistoryType.CANCELLED)
+          .forEach(
+              entry ->
+                  notes.add(note(ofCancellation(), entry.time(), /* isCancellation= */ true, tax)));
+    }
+    return notes;
   }
 
   /** Returns the note that a further refund would get. */

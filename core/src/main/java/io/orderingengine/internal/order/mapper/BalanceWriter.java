@@ -1,7 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.event.EventSubtype;
 import io.orderingengine.event.EventType;
 import io.orderingengine.internal.engine.command.DecisionContext;
 import io.orderingengine.internal.order.model.Effects;
@@ -10,6 +9,7 @@ import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.BalanceRow;
 import io.orderingengine.spi.EventRow;
 import io.orderingengine.spi.StoreCreditRow;
+import io.orderingengine.spi.StoredSubtype;
 import io.orderingengine.spi.Table;
 import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.Rejection;
@@ -91,14 +91,14 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
 
   /** Credits a payment of a top-up, or returns why the balance cannot take it. */
   @Nullable Rejection topUp(long amount, @Nullable String reason) {
-    emit(EventType.BALANCE_TOPPED_UP, EventSubtype.THROUGH_PROVIDER, amount);
+    emit(EventType.BALANCE_TOPPED_UP, StoredSubtype.THROUGH_PROVIDER, amount);
     return moveForCard(amount, BalanceEntryType.TOP_UP, reason);
   }
 
   /** Takes a payout, or gives one back if the amount is negative. Returns why that is refused. */
   @Nullable Rejection payOut(long amount, @Nullable String reason) {
     if (amount > 0) {
-      emit(EventType.BALANCE_WITHDRAWN, EventSubtype.THROUGH_PROVIDER, amount);
+      emit(EventType.BALANCE_WITHDRAWN, StoredSubtype.THROUGH_PROVIDER, amount);
     } else {
       emit(EventType.PAYOUT_RETURNED, null, -amount);
     }
@@ -109,7 +109,7 @@ record BalanceWriter(BalanceRow balance, long orderId, DecisionContext context) 
    * Emits the event of a ledger entry. The entry must be written next, because {@code
    * Events.topUpOf} finds it by its higher id.
    */
-  private void emit(EventType type, @Nullable EventSubtype subtype, long amount) {
+  private void emit(EventType type, @Nullable StoredSubtype subtype, long amount) {
     long user = balance.id();
     context.insert(
         Table.EVENTS,

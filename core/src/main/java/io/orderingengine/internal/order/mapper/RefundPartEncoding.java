@@ -1,7 +1,6 @@
 package io.orderingengine.internal.order.mapper;
 
 import io.orderingengine.internal.engine.command.DecisionContext;
-import io.orderingengine.internal.engine.command.ShopSetting;
 import io.orderingengine.internal.order.model.RefundPart;
 import io.orderingengine.internal.order.model.RefundParts;
 import io.orderingengine.spi.RefundPartRow;
@@ -44,7 +43,6 @@ public final class RefundPartEncoding {
         .toList();
   }
 
-  /** Inserts parts. A refund that grants one must have read the setting. */
   static void insert(
       List<RefundPart> parts, long orderId, @Nullable Long refundId, DecisionContext context) {
     for (RefundPart part : parts) {
@@ -52,9 +50,6 @@ public final class RefundPartEncoding {
           Table.REFUND_PARTS,
           new RefundPartRow(
               context.nextId(), orderId, refundId, part.lineId(), part.amount(), context.now()));
-    }
-    if (refundId != null && parts.stream().anyMatch(part -> part.amount() > 0)) {
-      ShopSetting.REFUND_PARTS.store(context);
     }
   }
 }

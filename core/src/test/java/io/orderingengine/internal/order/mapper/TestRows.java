@@ -117,7 +117,7 @@ final class TestRows {
   }
 
   TestRows refund(long amount) {
-    return change(o -> o.refund(Money.of(amount)));
+    return change(o -> o.refundGoodwill(Money.of(amount)));
   }
 
   TestRows takeBack(ReturnedItem item) {

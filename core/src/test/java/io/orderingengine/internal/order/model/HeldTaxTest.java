@@ -5,7 +5,6 @@ import static io.orderingengine.internal.order.model.TestOrder.MUG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.order.NewRefund;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.order.TaxRates;
@@ -115,7 +114,7 @@ class HeldTaxTest {
       NewRefund refund = NewRefund.empty();
       TestOrder.Verb verb =
           switch (random.nextInt(7)) {
-            case 0 -> o -> o.refund(amount);
+            case 0 -> o -> o.refundGoodwill(amount);
             case 1 -> order.grantOf(refund.item(item.keep(amount)));
             case 2 -> order.grantOf(refund.addReduction(item.optionId(), amount));
             case 3 -> order.grantOf(refund.fee(amount));

@@ -163,7 +163,7 @@ class InvariantsTest {
             o -> o.record(PaymentEvent.reinstated(CARD, event, amount)),
             o -> o.ship(NewShipment.of(option, 1), Map.of()),
             o -> o.voidShipment(1),
-            o -> o.refund(amount),
+            o -> o.refundGoodwill(amount),
             o -> o.waive(amount),
             refundOf(item),
             refundOf(item.keep(amount).fromCustomer()),

@@ -9,12 +9,10 @@ import static io.orderingengine.order.OrderState.AWAITING_PAYMENT;
 import static io.orderingengine.order.OrderState.AWAITING_SHIPMENT;
 import static io.orderingengine.order.OrderStatus.PAID;
 import static io.orderingengine.order.OrderStatus.PLACED;
-import static io.orderingengine.order.RepaymentReason.UNUSABLE_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.internal.order.model.Effects.Credit;
 import io.orderingengine.internal.order.model.Effects.Debit;
-import io.orderingengine.internal.order.model.TestOrder.Pending;
 import io.orderingengine.order.AlreadyAccepted;
 import io.orderingengine.order.NotAwaitingPayment;
 import io.orderingengine.order.NotPayable;
@@ -47,10 +45,10 @@ class PayingTest {
   }
 
   @Test
-  void payRefundsPartialProviderPayment() {
+  void payKeepsAPartialProviderPayment() {
     TestOrder order = placed().receives(CARD, 1_000).accepts(SalesOrder::pay);
-    assertThat(order.onBalance()).containsExactly(new Debit(3_000));
-    assertThat(order.pending()).containsExactly(new Pending(CARD, 1_000, UNUSABLE_PAYMENT));
+    assertThat(order.onBalance()).containsExactly(new Debit(2_000));
+    assertThat(order.pending()).isEmpty();
   }
 
   @Test

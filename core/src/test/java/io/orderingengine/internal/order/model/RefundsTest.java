@@ -172,7 +172,7 @@ class RefundsTest {
             .paidByCard()
             .refunds(2_500)
             .rejects(
-                o -> o.refund(Money.of(501)),
+                o -> o.refundGoodwill(Money.of(501)),
                 new TooMuchRefunded(ID, Money.of(501), Money.of(500)));
     assertThat(order.takesBack(toStock(MUG, 3)).granted().amount()).isEqualTo(500);
   }
@@ -180,11 +180,13 @@ class RefundsTest {
   @Test
   void onlyPaidOrAcceptedOrderIsRefundable() {
     var unpaid = new NotRefundable(ID, PLACED);
-    placed().rejects(o -> o.refund(Money.of(1)), unpaid).rejects(refundOf(toStock(MUG, 9)), unpaid);
+    placed()
+        .rejects(o -> o.refundGoodwill(Money.of(1)), unpaid)
+        .rejects(refundOf(toStock(MUG, 9)), unpaid);
     placed()
         .paidByCard()
         .cancelled()
-        .rejects(o -> o.refund(Money.of(1)), new NotRefundable(ID, OrderStatus.CANCELLED));
+        .rejects(o -> o.refundGoodwill(Money.of(1)), new NotRefundable(ID, OrderStatus.CANCELLED));
   }
 
   @Test

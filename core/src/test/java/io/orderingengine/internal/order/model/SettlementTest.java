@@ -18,7 +18,6 @@ import static io.orderingengine.order.ReturnedItem.toStock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.internal.order.model.Effects.Credit;
-import io.orderingengine.internal.order.model.Effects.Debit;
 import io.orderingengine.internal.order.model.Effects.StoreCredit;
 import io.orderingengine.internal.order.model.TestOrder.Pending;
 import io.orderingengine.order.OrderState;
@@ -223,7 +222,7 @@ class SettlementTest {
     TestOrder order = placed().paidByCard().refundingAsCredit();
     SalesOrder change = order.begin();
     assertThat(change.record(PaymentEvent.received(OTHER_CARD, Money.of(500)))).isNull();
-    assertThat(change.refund(Money.of(1_000))).isNull();
+    assertThat(change.refundGoodwill(Money.of(1_000))).isNull();
     order.end(change);
     assertThat(storeCredits(order)).containsExactly(1_000L);
     assertThat(order.pending()).extracting(Pending::amount).containsExactly(500L);
@@ -263,8 +262,8 @@ class SettlementTest {
 
   @Test
   void onlyRefundsAndCancellationsBecomeStoreCredit() {
-    TestOrder order = placed().receives(CARD, 1_000).refundingAsCredit().accepts(SalesOrder::pay);
-    assertThat(order.onBalance()).containsExactly(new Debit(3_000));
+    TestOrder order = placed().refundingAsCredit().receives(CARD, 4_000);
+    assertThat(order.onBalance()).isEmpty();
     assertThat(order.pending()).containsExactly(new Pending(CARD, 1_000, UNUSABLE_PAYMENT));
   }
 

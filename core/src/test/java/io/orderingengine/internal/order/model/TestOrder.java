@@ -169,7 +169,7 @@ final class TestOrder {
   }
 
   TestOrder refunds(long amount) {
-    return accepts(o -> o.refund(Money.of(amount)));
+    return accepts(o -> o.refundGoodwill(Money.of(amount)));
   }
 
   TestOrder takesBack(ReturnedItem... items) {

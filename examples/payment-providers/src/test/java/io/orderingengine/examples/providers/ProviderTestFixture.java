@@ -120,14 +120,14 @@ final class ProviderTestFixture implements AutoCloseable {
   }
 
   void refund(long amount) {
-    engine.orders().refund(id, Money.of(amount)).orElseThrow();
+    engine.orders().refundGoodwill(id, Money.of(amount)).orElseThrow();
   }
 
   void exchangeAndCredit(long amount) {
     ProductOptionId large = ShopFixtures.over(engine).product("Large mug", 1_500, 1).id();
     ReturnedItem old = ReturnedItem.toStock(order().items().get(0).optionId(), 1);
     engine.orders().exchange(id, old, large, "exchange").orElseThrow();
-    engine.orders().asStoreCredit().refund(id, Money.of(amount)).orElseThrow();
+    engine.orders().asStoreCredit().refundGoodwill(id, Money.of(amount)).orElseThrow();
   }
 
   List<PendingRefund> pending() {

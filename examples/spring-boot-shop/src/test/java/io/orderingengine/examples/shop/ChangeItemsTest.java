@@ -2,12 +2,14 @@ package io.orderingengine.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class ChangeItemsTest extends StorefrontFixture {
@@ -20,7 +22,11 @@ final class ChangeItemsTest extends StorefrontFixture {
     engine.balances().topUp(user, Money.of(30_00)).orElseThrow();
     assertThat(act(paid, "points").text()).contains("Change items").doesNotContain("Keep the");
     var refunded = List.of(ReturnedItem.toStock(lastMug, 1).neverShipped());
-    engine.orders().refundItems(OrderId.of(paid), refunded).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(
+            OrderId.of(paid), NewRefund.empty().items(refunded), UUID.randomUUID().toString())
+        .orElseThrow();
 
     assertThat(act(paid, "change").text()).contains("Changing order").doesNotContain("Last mug");
     add(plate, 2);
@@ -42,7 +48,7 @@ final class ChangeItemsTest extends StorefrontFixture {
     act(paid, "points");
     assertThat(shop.newBrowser().post("/store/orders/" + paid + "/change", Map.of()).status())
         .isEqualTo(404);
-    engine.orders().refund(OrderId.of(paid), Money.of(5_00)).orElseThrow();
+    engine.orders().refundGoodwill(OrderId.of(paid), Money.of(5_00)).orElseThrow();
     assertThat(act(paid, "change").text()).contains("can no longer be changed");
   }
 

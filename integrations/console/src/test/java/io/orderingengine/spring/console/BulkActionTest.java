@@ -133,7 +133,7 @@ final class BulkActionTest {
     Order order = buy(1).get(0);
     String form = shop.page("act?do=refund-orders&option=" + mug);
     assertThat(form).contains("Refund 1 order:");
-    shop.engine.orders().refund(order.id(), Money.of(1)).orElseThrow();
+    shop.engine.orders().refundGoodwill(order.id(), Money.of(1)).orElseThrow();
     assertThat(textOf(shop.submitForm(form))).contains("|Refunded|0|", "|Skipped|1|");
   }
 

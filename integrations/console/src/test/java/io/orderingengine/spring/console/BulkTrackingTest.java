@@ -27,7 +27,8 @@ final class BulkTrackingTest {
 
   private List<String> shipped() {
     return orders.stream()
-        .flatMap(order -> shop.engine.orders().shipments(order.id()).stream())
+        .flatMap(
+            order -> shop.engine.orders().details(order.id()).orElseThrow().shipments().stream())
         .map(parcel -> String.valueOf(parcel.reference()))
         .toList();
   }
@@ -40,7 +41,7 @@ final class BulkTrackingTest {
     shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
     shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
 
-    assertThat(review).contains("value=\"ship-orders-v3\"");
+    assertThat(review).contains("value=\"ship-orders\"");
     assertThat(shipped()).containsExactly("1Z-1", "null", "1Z-3");
   }
 

@@ -33,7 +33,7 @@ final class CardShopTest {
   @ValueSource(booleans = {false, true})
   void storeCreditIsNeitherOfferedNorGrantedByDefaultOrIfHidden(boolean isHidden) throws Exception {
     ConsoleFixture cards = isHidden ? withHiddenCredit() : shop;
-    shop.engine.orders().refund(order.id(), Money.of(1)).orElseThrow();
+    shop.engine.orders().refundGoodwill(order.id(), Money.of(1)).orElseThrow();
     var unused =
         shop.sendRefunds(
             request -> {

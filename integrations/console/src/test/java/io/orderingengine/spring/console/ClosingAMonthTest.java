@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -20,6 +21,7 @@ import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +77,9 @@ final class ClosingAMonthTest {
     OrderId byCard = buyByCard(10);
     orders.checkout(cart(4)).orElseThrow();
     shop.advanceTime(Duration.ofDays(29));
-    orders.refundItems(byCard, mugs(3)).orElseThrow();
+    orders
+        .grantRefund(byCard, NewRefund.empty().items(mugs(3)), UUID.randomUUID().toString())
+        .orElseThrow();
     orders.place(cart(1).fromBalance(Money.of(500))).orElseThrow();
   }
 
@@ -90,8 +94,8 @@ final class ClosingAMonthTest {
             "Top-ups and withdrawals without a provider",
             "Customer balances",
             "Held by orders",
-            "Net sales",
-            "Tax in net sales");
+            "Revenue",
+            "Tax in revenue");
     NumberFormat format = NumberFormat.getInstance(Locale.US);
     StringBuilder table = new StringBuilder();
     for (int row = 0; row < journal.column("Type").size(); row++) {
@@ -119,10 +123,10 @@ final class ClosingAMonthTest {
     assertThat(2_000 + journal.sum("Customer balances"))
         .isEqualTo(shop.engine.balances().find(ada).orElseThrow().amount().amount());
     assertThat(journal.sum("Held by orders")).isEqualTo(3_300 + 500);
-    assertThat(journal.sum("Net sales")).isEqualTo(export("reports.csv").sum("Net sales"));
-    assertThat(journal.sum("Tax in net sales"))
+    assertThat(journal.sum("Revenue")).isEqualTo(export("reports.csv").sum("Revenue"));
+    assertThat(journal.sum("Tax in revenue"))
         .isEqualTo(export("taxes.csv").sum("Tax"))
-        .isEqualTo(export("orders.csv").sum("Tax in net sales"));
+        .isEqualTo(export("orders.csv").sum("Tax in revenue"));
     assertThat(journal.column("Reason")).contains("'=Gift");
     shop.advanceTime(Duration.ofDays(1));
     assertThat(shop.engine.maintenance().runOnce(MaintenanceTask.EXPIRY).expiredOrders()).isOne();
@@ -145,7 +149,9 @@ final class ClosingAMonthTest {
     OrderId cancelled = buyByCard(1);
     shop.advanceTime(Duration.ofDays(30));
     record(invoice, PaymentEvent.received("rest", Money.of(5_950)));
-    orders.refundItems(returned, mugs(1)).orElseThrow();
+    orders
+        .grantRefund(returned, NewRefund.empty().items(mugs(1)), UUID.randomUUID().toString())
+        .orElseThrow();
     orders.returnUnpaid(returned).orElseThrow();
     orders.cancel(cancelled).orElseThrow();
 
@@ -167,7 +173,7 @@ final class ClosingAMonthTest {
     OrderId id = shipUnpaid(cart(2));
     shop.advanceTime(Duration.ofDays(30));
 
-    orders.voidShipment(id, orders.shipments(id).get(0).id()).orElseThrow();
+    orders.voidShipment(id, orders.details(id).orElseThrow().shipments().get(0).id()).orElseThrow();
     orders.cancel(id).orElseThrow();
 
     ExportedTable file = ExportedTable.of(shop, "invoices.csv?first=2026-04-01");
@@ -179,7 +185,7 @@ final class ClosingAMonthTest {
   @Test
   void reportsPageLeadsToLastMonthAndNamesEachExport() throws Exception {
     Checkout cart = Checkout.by(ada).item(mug, 1).tax(TaxRates.percentIncluded(10));
-    orders.refund(orders.checkout(cart).orElseThrow().id(), Money.of(50)).orElseThrow();
+    orders.refundGoodwill(orders.checkout(cart).orElseThrow().id(), Money.of(50)).orElseThrow();
 
     assertThat(shop.page("reports"))
         .contains("reports?first=2026-03-01&amp;last=2026-03-31\">Last month");
@@ -200,7 +206,9 @@ final class ClosingAMonthTest {
     if (goods.equals("cancelled")) {
       orders.cancel(id).orElseThrow();
     } else if (goods.equals("partly returned")) {
-      orders.refundItems(id, mugs(1)).orElseThrow();
+      orders
+          .grantRefund(id, NewRefund.empty().items(mugs(1)), UUID.randomUUID().toString())
+          .orElseThrow();
     }
 
     ExportedTable report = export("taxes.csv");
@@ -219,7 +227,10 @@ final class ClosingAMonthTest {
     record(id, PaymentEvent.reversed("pi_1", "dp_1", Money.of(2_200)));
     assertThat(taxOnKeptGoods()).isEqualTo(300);
 
-    (isReturn ? orders.refundItems(id, mugs(1)) : orders.refund(id, Money.of(1_100))).orElseThrow();
+    (isReturn
+            ? orders.grantRefund(id, NewRefund.empty().items(mugs(1)), UUID.randomUUID().toString())
+            : orders.refundGoodwill(id, Money.of(1_100)))
+        .orElseThrow();
 
     assertThat(taxOnKeptGoods()).isEqualTo(200);
     assertThat(shop.engine.payments().pendingRefunds(id)).isEmpty();
@@ -227,7 +238,7 @@ final class ClosingAMonthTest {
 
   private long taxOnKeptGoods() throws Exception {
     ExportedTable order = export("orders.csv");
-    return order.sum("Tax") - order.sum("Tax in credit notes") - order.sum("Tax in net sales");
+    return order.sum("Tax") - order.sum("Tax in credit notes") - order.sum("Tax in revenue");
   }
 
   @Test
@@ -238,7 +249,9 @@ final class ClosingAMonthTest {
     OrderId invoice = orders.place(cart(2)).orElseThrow().id();
     orders.acceptUnpaid(invoice).orElseThrow();
     orders.ship(invoice).orElseThrow();
-    orders.refundItems(invoice, mugs(1)).orElseThrow();
+    orders
+        .grantRefund(invoice, NewRefund.empty().items(mugs(1)), UUID.randomUUID().toString())
+        .orElseThrow();
     orders.returnUnpaid(invoice).orElseThrow();
     shop.advanceTime(Duration.ofDays(1));
     shop.engine.maintenance().runOnce(MaintenanceTask.EXPIRY).orElseThrow();
@@ -246,9 +259,7 @@ final class ClosingAMonthTest {
     ExportedTable file = export("orders.csv");
     assertThat(file.column("Tax")).containsExactlyInAnyOrder("300", "0", "0", "0", "0");
     assertThat(file.sum("Tax in credit notes")).isZero();
-    assertThat(file.sum("Tax in net sales"))
-        .isEqualTo(200)
-        .isEqualTo(export("taxes.csv").sum("Tax"));
+    assertThat(file.sum("Tax in revenue")).isEqualTo(200).isEqualTo(export("taxes.csv").sum("Tax"));
   }
 
   @Test
@@ -301,7 +312,7 @@ final class ClosingAMonthTest {
     record(id, PaymentEvent.received("p", Money.of(400)));
     shop.advanceTime(Duration.ofDays(30));
     record(id, PaymentEvent.received("p", Money.of(1_100)));
-    orders.refund(id, Money.of(50)).orElseThrow();
+    orders.refundGoodwill(id, Money.of(50)).orElseThrow();
     payments.recordManualRefund(payments.pendingRefunds(id).get(0).id()).orElseThrow();
 
     ExportedTable may = ExportedTable.of(shop, "payments.csv?first=2026-05-01");

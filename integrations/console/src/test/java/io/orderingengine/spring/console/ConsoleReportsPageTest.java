@@ -6,12 +6,13 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import java.time.Duration;
-import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +32,7 @@ final class ConsoleReportsPageTest {
     shop.advanceTime(Duration.ofHours(4));
     Order points = shop.engine.orders().checkout(cart).orElseThrow();
     shop.advanceTime(Duration.ofDays(1));
-    shop.engine.orders().refund(points.id(), Money.of(1_000)).orElseThrow();
+    shop.engine.orders().refundGoodwill(points.id(), Money.of(1_000)).orElseThrow();
     shop.engine
         .payments()
         .record(card.id(), PaymentEvent.reversed("ch_1", "dp_1", Money.of(500)))
@@ -43,9 +44,9 @@ final class ConsoleReportsPageTest {
     String page = shop.page("reports" + PERIOD);
     assertThat(ConsoleFixture.textOf(page))
         .contains(
-            "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks and corrections|$5.00|Recovered|$0.00|Net sales incl. tax|$63.00|",
+            "|Sales|$78.00|Paid orders|2|Refunds|$10.00|Chargebacks and corrections|$5.00|Recovered|$0.00|Revenue incl. tax|$63.00|",
             "|Balance|Cards and transfers|Sales|$38.00|$40.00|",
-            "|Chargebacks and corrections|$0.00|$5.00|Recovered|$0.00|$0.00|Net sales incl. tax|$28.00|$35.00|",
+            "|Chargebacks and corrections|$0.00|$5.00|Recovered|$0.00|$0.00|Revenue incl. tax|$28.00|$35.00|",
             "|All|2|$78.00|$0.00|$2.00|$10.00|$5.00|$0.00|$63.00|$0.00|2026-03-03|0|",
             "|2026-03-02|1|$38.00|",
             "Asia/Seoul");
@@ -60,7 +61,7 @@ final class ConsoleReportsPageTest {
   void balancesAreShownUnlessAllAreZero() throws Exception {
     assertThat(shop.text("reports?first=2026-03-02"))
         .contains(
-            "|Customer balances|Opening balances|$1,000.00|Top-ups|$0.00|Net store credit|$0.00|",
+            "|Customer balances|Opening balances|$1,000.00|Top-ups|$0.00|Store credit less withdrawn credit|$0.00|",
             "|Returned by orders|$10.00|Spent on orders|$38.00|Withdrawals|$0.00|Closing balances|$972.00|");
     assertThat(shop.text("reports?last=2026-02-28")).doesNotContain("balances");
     shop.language = "ko";
@@ -72,7 +73,7 @@ final class ConsoleReportsPageTest {
     shop.customer("House account", Long.MAX_VALUE);
 
     assertThat(shop.text("reports"))
-        .contains("|Net sales incl. tax|$63.00|", "balances could not be loaded");
+        .contains("|Revenue incl. tax|$63.00|", "balances could not be loaded");
     assertThat(shop.page("reports.csv")).endsWith(",15.00,,,,,,,\r\n");
   }
 
@@ -89,9 +90,9 @@ final class ConsoleReportsPageTest {
                 + "Date (Asia/Seoul),Paid orders,Sales,Sales (Balance),Sales (Cards and transfers),Discounts,Fees,"
                 + "Refunds,Refunds (Balance),Refunds (Cards and transfers),Chargebacks and corrections,"
                 + "Recovered,Recovered (Balance),Recovered (Cards and transfers),"
-                + "Net sales,Net sales (Balance),Net sales (Cards and transfers),Waived,"
+                + "Revenue,Revenue (Balance),Revenue (Cards and transfers),Waived,"
                 + "Charges collected,Charges refunded,Not allocated to items,"
-                + "Opening balances,Top-ups,Net store credit,Returned by orders,Spent on orders,"
+                + "Opening balances,Top-ups,Store credit less withdrawn credit,Returned by orders,Spent on orders,"
                 + "Withdrawals,Closing balances",
             "2026-03-01,1,40.00,0.00,40.00,0.00,2.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,40.00,0.00,40.00,0.00,0.00,0.00,0.00,0.00,1000.00,0.00,0.00,0.00,0.00,1000.00",
             "2026-03-02,1,38.00,38.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00,38.00,38.00,0.00,0.00,0.00,0.00,0.00,1000.00,0.00,0.00,0.00,38.00,0.00,962.00",
@@ -127,7 +128,10 @@ final class ConsoleReportsPageTest {
             Checkout.by(shop.customer("Bo", 0)).item(cup, 2).addCharge(cup, Money.of(400)), "ch_2");
     shop.engine
         .orders()
-        .refundItems(order.id(), List.of(ReturnedItem.toStock(cup, 1)))
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(cup, 1)),
+            UUID.randomUUID().toString())
         .orElseThrow();
 
     assertThat(shop.text("reports" + PERIOD))

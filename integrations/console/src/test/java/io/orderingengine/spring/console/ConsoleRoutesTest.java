@@ -225,7 +225,7 @@ class ConsoleRoutesTest {
     }
     assertThat(page("/repayments")).contains("None.");
     assertThat(ConsoleFixture.textOf(page("/find?q=card")))
-        .contains("|Refunded to balance|-7|Refunded manually|-5,002|Net paid|0|")
+        .contains("|Refunded to balance|-7|Refunded manually|-5,002|Paid less refunds|0|")
         .doesNotContain("Refund pending");
   }
 

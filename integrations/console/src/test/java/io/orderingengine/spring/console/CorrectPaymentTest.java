@@ -241,7 +241,7 @@ final class CorrectPaymentTest {
   @Test
   void refundOfATransferIsOrdinaryWork() throws Exception {
     receive("manual-7", 28_00);
-    orders.refund(wrong.id(), Money.of(19_80)).orElseThrow();
+    orders.refundGoodwill(wrong.id(), Money.of(19_80)).orElseThrow();
     var unused =
         shop.sendRefunds(
             request -> {

@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
@@ -16,6 +17,7 @@ import io.orderingengine.spi.StoreQueries;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -78,7 +80,10 @@ final class DamagedOrderPagesTest {
     Order order = shop.payByCard(cart, "card");
     shop.engine
         .orders()
-        .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1)))
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1)),
+            UUID.randomUUID().toString())
         .orElseThrow();
     lostItem = order.items().get(0).id();
 

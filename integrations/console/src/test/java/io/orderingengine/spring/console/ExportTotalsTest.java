@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -199,8 +201,12 @@ final class ExportTotalsTest {
         case ACCEPT -> orders.acceptUnpaid(id);
         case SHIP_ONE -> orders.ship(id, NewShipment.of(mug, 1).alreadyLeft(), key);
         case SHIP_REST -> orders.ship(id);
-        case TAKE_BACK -> orders.refundItems(id, List.of(ReturnedItem.toStock(mug, 1)));
-        case REFUND -> orders.refund(id, amount);
+        case TAKE_BACK ->
+            orders.grantRefund(
+                id,
+                NewRefund.empty().item(ReturnedItem.toStock(mug, 1)),
+                UUID.randomUUID().toString());
+        case REFUND -> orders.refundGoodwill(id, amount);
         case WAIVE -> orders.waive(id, id + "-" + order.version());
         case REFUND_MANUALLY ->
             payments.recordManualRefund(
@@ -227,11 +233,11 @@ final class ExportTotalsTest {
               "Refunded",
               "Chargebacks and corrections",
               "Recovered",
-              "Net sales",
+              "Revenue",
               "Charges collected",
               "Charges refunded",
               "Not allocated to items",
-              "Tax in net sales")
+              "Tax in revenue")
           .map(title -> Money.of(file.sum(title)))
           .toList();
     }
@@ -252,7 +258,7 @@ final class ExportTotalsTest {
           totals.refunds().total(),
           totals.chargebacks(),
           totals.recovered().total(),
-          totals.net().total(),
+          totals.revenue().total(),
           charges.collected(),
           charges.refunded(),
           charges.unallocated(),

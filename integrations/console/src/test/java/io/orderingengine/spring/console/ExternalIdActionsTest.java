@@ -8,7 +8,6 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.value.Money;
 import org.junit.jupiter.api.Test;
@@ -69,12 +68,5 @@ final class ExternalIdActionsTest {
     shop.submitForm(review("find?of=option&q=" + mug, "Change external ID", "mugs"));
     assertThat(shop.engine.coupons().findByExternalId("SALE")).isPresent();
     assertThat(shop.engine.catalog().findByExternalId("mugs")).isPresent();
-  }
-
-  @Test
-  void storeThatCannotReplaceKeysIsNamedAsTheCause() throws Exception {
-    ConsoleFixture limited = ConsoleFixture.inDollars(new ForwardingStore(store) {});
-    assertThat(textOf(limited.submitForm(review(mug, "MUG"))))
-        .contains("Nothing was changed", "cannot change external ids");
   }
 }

@@ -71,7 +71,7 @@ final class HiddenActionsTest {
   @ParameterizedTest
   @CsvSource({
     "waive, do=refund&amount=50",
-    "waive, do=refund-v2&amount=5",
+    "waive, do=refund&amount=5",
     "waive, do=refund-orders",
     "refund, do=refund-orders",
     "cancel, do=cancel-orders",

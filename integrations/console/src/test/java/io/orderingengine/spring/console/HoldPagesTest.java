@@ -121,7 +121,7 @@ final class HoldPagesTest {
     String slips = shop.loadedPage("packing-slips");
     orders.hold(id, "fraud").orElseThrow();
     if (state == OrderState.REFUNDED) {
-      orders.refund(id, Money.of(100)).orElseThrow();
+      orders.refundGoodwill(id, Money.of(100)).orElseThrow();
     } else if (state == OrderState.PAYMENT_REVERSED) {
       shop.engine
           .payments()

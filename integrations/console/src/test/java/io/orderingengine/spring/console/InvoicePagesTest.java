@@ -29,7 +29,7 @@ final class InvoicePagesTest {
 
   private String accept(String days) throws Exception {
     String form = shop.loadedPage(linkOf(shop.orderPage(order.id()), "Allow shipping unpaid"));
-    assertThat(form).contains("value=\"accept-v2\"");
+    assertThat(form).contains("value=\"accept\"");
     return textOf(shop.submitForm(form, "days", days));
   }
 
@@ -85,7 +85,7 @@ final class InvoicePagesTest {
   void exportCoversItsPeriodAndOrdersWithoutRates() throws Exception {
     orders.pay(order.id()).orElseThrow();
     shop.advanceTime(Duration.ofDays(1));
-    orders.refund(order.id(), Money.of(30)).orElseThrow();
+    orders.refundGoodwill(order.id(), Money.of(30)).orElseThrow();
 
     assertThat(shop.export(shop.page("reports"), "invoices.csv", "last", "2026-03-01").lines())
         .hasSize(2)

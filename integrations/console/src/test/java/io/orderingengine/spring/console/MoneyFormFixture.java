@@ -96,7 +96,7 @@ abstract class MoneyFormFixture {
 
   Order withCredit(long spent) {
     Order order = paid();
-    shop.engine.orders().asStoreCredit().refund(order.id(), Money.of(2_000)).orElseThrow();
+    shop.engine.orders().asStoreCredit().refundGoodwill(order.id(), Money.of(2_000)).orElseThrow();
     if (spent > 0) {
       shop.engine.balances().withdraw(ada, Money.of(spent)).orElseThrow();
     }

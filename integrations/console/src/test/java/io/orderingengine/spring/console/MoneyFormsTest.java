@@ -163,25 +163,14 @@ final class MoneyFormsTest {
     assertThat(console.find(order).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
   }
 
-  @ParameterizedTest
-  @CsvSource({"waive, 2", "ship, 2", "refund, 3", "refund-items, 4"})
-  void formPostsItsVersionedCode(String action, int version) throws Exception {
-    Order order = engine.orders().place(cart).orElseThrow();
-    engine.orders().acceptUnpaid(order.id()).orElseThrow();
-    Order shown = action.startsWith("refund") ? console.payByCard(cart, "pi_2") : order;
-
-    assertThat(open(action, shown)).contains("value=\"" + action + "-v" + version + "\"");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"waive", "waive-v2"})
-  void hidingAnActionRefusesEachOfItsCodes(String code) throws Exception {
+  @Test
+  void hiddenActionIsRefused() throws Exception {
     console =
         ConsoleFixture.withRules(
             store, new ActionRules(Money.ZERO, null, Set.of("waive"), List.of()));
     Order order = engine.orders().place(cart).orElseThrow();
 
-    assertThat(script("do", code, "id", "" + order.id())).isEqualTo(400);
+    assertThat(script("do", "waive", "id", "" + order.id())).isEqualTo(400);
     assertThat(console.find(order)).isEqualTo(order);
   }
 
@@ -200,7 +189,7 @@ final class MoneyFormsTest {
     assertThat(script("do", "waive", "id", "" + order.id())).isEqualTo(400);
     assertThat(script("do", "refund", "id", "" + order.id(), "amount", "201")).isEqualTo(400);
     console.submitForm(open("waive", order), "amount", "200", "note", "second");
-    assertThat(engine.reports().waived(order.id())).isEqualTo(Money.of(500));
+    assertThat(engine.orders().account(order.id()).orElseThrow().waived()).isEqualTo(Money.of(500));
   }
 
   @Test

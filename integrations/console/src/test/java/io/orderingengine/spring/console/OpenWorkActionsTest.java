@@ -142,7 +142,7 @@ final class OpenWorkActionsTest {
 
     shop.performAction(linkOf(page(order), "Change tracking number"), "tracking", "1Z-7");
 
-    assertThat(engine.orders().shipments(order.id()))
+    assertThat(engine.orders().details(order.id()).orElseThrow().shipments())
         .extracting(Shipment::reference)
         .containsExactly("1Z-7");
   }
@@ -169,7 +169,7 @@ final class OpenWorkActionsTest {
     Order order = engine.orders().checkout(cart).orElseThrow();
     String pages =
         " orders orders?state=AWAITING_SHIPMENT repayments repayments?stuck=true products coupons reports actions events audit"
-            + " engine shortages reversed-orders unpaid-invoices overdue-orders find?q=Ada find?q=nobody find?of=order&q=# act?do=ship&id=# act?do=refund&id=#";
+            + " engine shortages reversed-orders open-invoices overdue-orders find?q=Ada find?q=nobody find?of=order&q=# act?do=ship&id=# act?do=refund&id=#";
     List<String> titles = new ArrayList<>();
     for (String address : pages.replace("#", order.id().toString()).split(" ", -1)) {
       titles.add(shop.page(address).split("</?title>", -1)[1]);

@@ -51,7 +51,8 @@ final class OrderActionsTest {
     Order order = paid();
     String form = shop.review(form(order, "Refund an amount"), "amount", "8");
     OrderingEngine other = ConsoleFixture.inDollars(store).engine;
-    store.beforeNextCommit(() -> other.orders().refund(order.id(), Money.of(800)).orElseThrow());
+    store.beforeNextCommit(
+        () -> other.orders().refundGoodwill(order.id(), Money.of(800)).orElseThrow());
 
     assertThat(textOf(shop.submitForm(form, "amount", "8")))
         .contains("out of date", "|Refunded|$8.00|");

@@ -6,6 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxRates;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,13 +97,16 @@ final class OrderExportTest {
     Order order = shop.engine.orders().checkout(cart).orElseThrow();
     shop.engine
         .orders()
-        .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1)))
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1)),
+            UUID.randomUUID().toString())
         .orElseThrow();
     var rules = new ActionRules(Money.ZERO, null, Set.of(), List.of("street", "postcode", "city"));
 
     assertThat(ConsoleFixture.withRules(store, rules).page("orders.csv"))
         .contains(
-            "to items\",\"Tax\",\"Tax in credit notes\",\"street\",\"postcode\",\"city\",\"Tax in net sales\","
+            "to items\",\"Tax\",\"Tax in credit notes\",\"street\",\"postcode\",\"city\",\"Tax in revenue\","
                 + "\"Paid in full (Asia/Seoul)\",\"Payment reference\",\"Email\"\r\n")
         .endsWith(",770,385,\"'=1 Main St, rear\",\"01234\",,385,\"2026-03-01 21:00:00\",,\r\n");
     assertThat(shop.page("orders.csv"))
@@ -163,7 +168,7 @@ final class OrderExportTest {
     try (var server = new ConsoleServer(shop, folder, CatchAll.class)) {
       var address = URI.create("http://127.0.0.1:" + server.port() + "/ordering-engine/orders.csv");
       var received = new ByteArrayOutputStream();
-      store.failQueriesAfter(11); // the first batch, and what its columns need
+      store.failQueriesAfter(7); // the first batch, and what its columns need
       try (InputStream body = address.toURL().openStream()) {
         assertThatThrownBy(() -> body.transferTo(received)).isInstanceOf(IOException.class);
       }

@@ -11,6 +11,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -20,6 +21,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,7 +90,10 @@ class OrderHistoryTest {
     shop.engine.orders().ship(order).orElseThrow();
     shop.advanceTime(MINUTE);
     List<ReturnedItem> one = List.of(ReturnedItem.toStock(mug, 1));
-    shop.engine.orders().refundItems(order, one).orElseThrow();
+    shop.engine
+        .orders()
+        .grantRefund(order, NewRefund.empty().items(one), UUID.randomUUID().toString())
+        .orElseThrow();
     shop.advanceTime(MINUTE);
     shop.engine
         .payments()

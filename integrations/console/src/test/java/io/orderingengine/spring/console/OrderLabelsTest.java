@@ -8,6 +8,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -18,7 +19,7 @@ import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.value.Money;
 import java.time.Duration;
-import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,7 +143,7 @@ class OrderLabelsTest {
     pay(300);
     orders.ship(order).orElseThrow();
     record(PaymentEvent.reversed("card", "dp", Money.of(amount)));
-    String reversed = PAID + "Chargebacks|-" + amount + "|Net paid|" + net;
+    String reversed = PAID + "Chargebacks|-" + amount + "|Paid less refunds|" + net;
     assertThat(text()).contains(reversed + "|Amount due|" + amount + "|");
     payments.writeOff(order).orElseThrow();
     assertThat(text()).contains(reversed + "|Written off|" + amount + "|Amount due|0|");
@@ -164,7 +165,7 @@ class OrderLabelsTest {
     record(PaymentEvent.reversed("card", "dp", Money.of(300)));
     orders.cancel(order).orElseThrow();
 
-    assertThat(text()).contains(PAID + "Chargebacks|-300|Net paid|0|Amount due|0|");
+    assertThat(text()).contains(PAID + "Chargebacks|-300|Paid less refunds|0|Amount due|0|");
   }
 
   @ParameterizedTest
@@ -182,7 +183,7 @@ class OrderLabelsTest {
                 + PAID
                 + "Refunded by provider|-"
                 + amount
-                + "|Net paid|"
+                + "|Paid less refunds|"
                 + net
                 + "|Amount due|0|");
   }
@@ -191,7 +192,10 @@ class OrderLabelsTest {
   void returnWhoseValueIsWithheldIsNoRefund() throws Exception {
     pay(300);
     orders
-        .refundItems(order, List.of(ReturnedItem.toStock(mug, 1).keep(Money.of(300))))
+        .grantRefund(
+            order,
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1).keep(Money.of(300))),
+            UUID.randomUUID().toString())
         .orElseThrow();
 
     assertThat(text()).contains(PAID + "Amount due|0|");
@@ -200,9 +204,10 @@ class OrderLabelsTest {
   @Test
   void storeCreditIsNamed() throws Exception {
     pay(300);
-    orders.asStoreCredit().refund(order, Money.of(100)).orElseThrow();
+    orders.asStoreCredit().refundGoodwill(order, Money.of(100)).orElseThrow();
 
-    assertThat(text()).contains(PAID + "Refunded as store credit|-100|Net paid|200|Amount due|0|");
+    assertThat(text())
+        .contains(PAID + "Refunded as store credit|-100|Paid less refunds|200|Amount due|0|");
   }
 
   @Test

@@ -92,7 +92,7 @@ final class OrderListPageTest {
         .record(reversed.id(), PaymentEvent.reversed("ch_1", "dp_1", reversed.toPay()))
         .orElseThrow();
     Order refunded = buy(Checkout.by(ada).item(mug, 1));
-    shop.engine.orders().refund(refunded.id(), refunded.paymentAmount()).orElseThrow();
+    shop.engine.orders().refundGoodwill(refunded.id(), refunded.paymentAmount()).orElseThrow();
     shop.advanceTime(Duration.ofDays(45));
 
     String anyTime = "&hours=" + valueOf("Any time", shop.page("orders"));

@@ -41,7 +41,8 @@ final class OrderPageChecks {
           "Returns and refunds",
           "Cancelled",
           "Refunded outside the shop");
-  private static final Set<String> SUBTOTALS = Set.of("Total", "Total after returns", "Net paid");
+  private static final Set<String> SUBTOTALS =
+      Set.of("Total", "Total after returns", "Paid less refunds");
 
   private final SampledOrderFixture sample;
   private final Order order;
@@ -80,7 +81,7 @@ final class OrderPageChecks {
         assertThat(amount).as("%s: %s", label, name).isNegative();
       } else if (PAYMENTS.contains(label)) {
         assertThat(amount).as("%s: %s", label, name).isPositive();
-      } else if (!label.equals("Net paid") && !label.equals("Total after returns")) {
+      } else if (!label.equals("Paid less refunds") && !label.equals("Total after returns")) {
         assertThat(amount).as("%s: %s", label, name).isNotNegative();
       }
       receipt.merge(label, amount, Long::sum);
@@ -92,7 +93,7 @@ final class OrderPageChecks {
     same("the order's total", line("Total"), order.paymentAmount().amount());
     long held = order.heldFromBalance().plus(order.heldFromProviders()).amount();
     same("payments minus refunds", lines(PAYMENTS) + lines(RETURNS), held);
-    same("net paid", receipt.getOrDefault("Net paid", lines(PAYMENTS)), held);
+    same("net paid", receipt.getOrDefault("Paid less refunds", lines(PAYMENTS)), held);
     same("due", line("Amount due") + line("Written off"), order.toPay().amount());
   }
 

@@ -7,6 +7,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
@@ -14,6 +15,7 @@ import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Tests that an order's page agrees with the engine, the customer's page and the export. */
@@ -38,7 +40,7 @@ final class OrderPageConsistencyTest {
 
     assertThat(shop.amounts(id, "Refunded")).containsOnly("98");
     assertThat(textOf(shop.orderPage(id)))
-        .contains("|bank|98|Refund pending|bank, Cancellation, |Queued|-98|Net paid|0|");
+        .contains("|bank|98|Refund pending|bank, Cancellation, |Queued|-98|Paid less refunds|0|");
   }
 
   @Test
@@ -48,17 +50,22 @@ final class OrderPageConsistencyTest {
         .payments()
         .record(id, PaymentEvent.reversed("card", "dispute", Money.of(100)))
         .orElseThrow();
-    orders.refundItems(id, everything).orElseThrow();
+    orders
+        .grantRefund(id, NewRefund.empty().items(everything), UUID.randomUUID().toString())
+        .orElseThrow();
 
     assertThat(shop.amounts(id, "Refunded")).containsOnly("0");
-    assertThat(textOf(shop.orderPage(id))).contains("|card|100|Chargebacks|-100|Net paid|0|");
+    assertThat(textOf(shop.orderPage(id)))
+        .contains("|card|100|Chargebacks|-100|Paid less refunds|0|");
   }
 
   @Test
   void waiverAppearsOnce() throws Exception {
     OrderId id = waived();
     orders.ship(id).orElseThrow();
-    orders.refundItems(id, everything).orElseThrow();
+    orders
+        .grantRefund(id, NewRefund.empty().items(everything), UUID.randomUUID().toString())
+        .orElseThrow();
 
     assertThat(textOf(shop.orderPage(id)))
         .contains("|Total|100|Waived|-2|Returns and refunds|-98|Total after returns|0|")
@@ -70,7 +77,9 @@ final class OrderPageConsistencyTest {
   void returnedShipmentCannotBeVoidedAndTheFormGivesTheReason() throws Exception {
     OrderId id = waived();
     long shipment = orders.ship(id, NewShipment.ofRest(), "ship").orElseThrow().id();
-    orders.refundItems(id, everything).orElseThrow();
+    orders
+        .grantRefund(id, NewRefund.empty().items(everything), UUID.randomUUID().toString())
+        .orElseThrow();
 
     assertThat(shop.orderPage(id))
         .contains("Change tracking number")
@@ -102,7 +111,7 @@ final class OrderPageConsistencyTest {
   @Test
   void receiptAddsUpAfterARefundAndAChargeback() throws Exception {
     OrderId id = shop.payByCard(cart, "card").id();
-    orders.refund(id, Money.of(10)).orElseThrow();
+    orders.refundGoodwill(id, Money.of(10)).orElseThrow();
     shop.engine
         .payments()
         .recordManualRefund(shop.engine.payments().pendingRefunds(id).get(0).id())
@@ -115,6 +124,6 @@ final class OrderPageConsistencyTest {
     assertThat(textOf(shop.orderPage(id)))
         .contains(
             "|Total|100|Returns and refunds|-10|Total after returns|90|",
-            "|Net paid|-10|Amount due|100|");
+            "|Paid less refunds|-10|Amount due|100|");
   }
 }

@@ -8,14 +8,15 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.user.UserId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +50,7 @@ final class OrderTasksTest {
     assertThat(form).contains("&lt;i&gt;Mill Road");
     console.submitForm(form, "tracking", stored);
 
-    assertThat(engine.orders().shipments(order.id()))
+    assertThat(engine.orders().details(order.id()).orElseThrow().shipments())
         .map(Shipment::reference)
         .containsExactly(stored);
     assertThat(console.text("find?q=" + typed.replace(" ", "%20")))
@@ -75,7 +76,13 @@ final class OrderTasksTest {
   @Test
   void cancellationListsOnlyTheRemainingUnits() throws Exception {
     Order order = buyMugs();
-    engine.orders().refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    engine
+        .orders()
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
     assertThat(textOf(open(order, "Cancel order"))).contains("|2 × Mug|").doesNotContain("3 × Mug");
   }
 

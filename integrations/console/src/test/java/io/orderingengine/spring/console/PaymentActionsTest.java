@@ -129,7 +129,7 @@ final class PaymentActionsTest {
 
     assertThat(textOf(shop.submitForm(form))).contains("no longer pending");
     assertThat(shop.text("find?q=%23" + order.id()))
-        .contains("|Chargebacks|-$38.00|Net paid|$0.00|")
+        .contains("|Chargebacks|-$38.00|Paid less refunds|$0.00|")
         .containsOnlyOnce("|$38.00 was charged back (dp_1).|")
         .doesNotContain("Refunded by provider", "Refunded manually");
   }
@@ -199,7 +199,7 @@ final class PaymentActionsTest {
     assertThat(shop.text("find?q=%23" + order.id()))
         .contains(
             "| |To ship|Customer|",
-            "|Refunded by provider|-$3.00|Net paid|$35.00|Amount due|$0.00|",
+            "|Refunded by provider|-$3.00|Paid less refunds|$35.00|Amount due|$0.00|",
             "|$3.00 was refunded directly at the provider (re_1).|")
         .containsOnlyOnce("Amount due")
         .doesNotContain("Record payment");

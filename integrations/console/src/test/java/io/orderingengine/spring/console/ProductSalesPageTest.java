@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
@@ -14,6 +15,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +36,13 @@ final class ProductSalesPageTest {
     List<ProductOptionId> sizes = shop.shirt(1_000);
     Checkout shirts = cart.item(sizes.get(0), 3).item(sizes.get(1), 1).addFee(Money.of(500));
     OrderId id = shop.payByCard(shirts.tax(TaxRates.percentAdded(10)), "pi").id();
-    orders.refundItems(id, List.of(ReturnedItem.toStock(sizes.get(0), 1))).orElseThrow();
-    orders.refund(id, Money.of(110)).orElseThrow();
+    orders
+        .grantRefund(
+            id,
+            NewRefund.empty().item(ReturnedItem.toStock(sizes.get(0), 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
+    orders.refundGoodwill(id, Money.of(110)).orElseThrow();
     shop.sendRefunds(request -> "re_" + request.key()).orElseThrow();
     shop.engine
         .payments()
@@ -50,11 +57,11 @@ final class ProductSalesPageTest {
         .containsExactly("Item", "Item", "Fees", "Not allocated to items");
     assertThat(file.column("Option")).containsExactly("S", "M", "", "");
     assertThat(file.column("Units returned")).containsExactly("1", "0", "0", "0");
-    assertThat(file.column("Net sales")).containsExactly("2200", "1100", "550", "-330");
-    for (String column : List.of("Sales", "Refunds", "Net sales")) {
+    assertThat(file.column("Revenue")).containsExactly("2200", "1100", "550", "-330");
+    for (String column : List.of("Sales", "Refunds", "Revenue")) {
       assertThat(file.sum(column)).as(column).isEqualTo(totals.sum(column));
     }
-    assertThat(file.sum("Tax in net sales"))
+    assertThat(file.sum("Tax in revenue"))
         .isEqualTo(ExportedTable.of(shop, "taxes.csv").sum("Tax"));
     assertThat(shop.text("reports")).contains("|Shirt|3,300|4|1|4,400|1,100|0|300|");
   }
@@ -68,7 +75,7 @@ final class ProductSalesPageTest {
     assertThat(textOf(page))
         .containsSubsequence("|Product 12|120|1|", "|Product 3|30|1|", "|Other products|30|2|")
         .contains("|All|780|12|")
-        .doesNotContain("|Product 2|", "Tax in net sales");
+        .doesNotContain("|Product 2|", "Tax in revenue");
     assertThat(page).contains("width=\"100%\"", "width=\"25%\"");
     assertThat(shop.export(page, "product-sales.csv").lines()).hasSize(1 + 12 + 2);
     assertThat(shop.page("reports?last=2026-02-28")).doesNotContain("Sales by product");

@@ -63,10 +63,9 @@ final class RecordTransferTest {
         .doesNotContain("name=\"reference\"");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"confirm", "confirm-v2"})
-  void providersIdIsRefusedInsteadOfBecomingCash(String code) throws Exception {
-    String fields = "do=%s&id=%s&key=k&amount=11.90&reference=pi_1".formatted(code, first.id());
+  @Test
+  void providersIdIsRefusedInsteadOfBecomingCash() throws Exception {
+    String fields = "do=confirm&id=%s&key=k&amount=11.90&reference=pi_1".formatted(first.id());
 
     var response = shop.send(post("/ordering-engine/act?" + fields));
 

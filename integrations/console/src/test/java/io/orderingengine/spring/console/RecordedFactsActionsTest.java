@@ -83,19 +83,20 @@ final class RecordedFactsActionsTest {
     shipOne(order, "first");
     assertThat(page(order)).doesNotContain("Write off");
     shipOne(order, "second");
-    assertThat(textOf(shop.overview())).contains("|Unpaid invoices|1|");
+    assertThat(textOf(shop.overview())).contains("|Open invoices|1|");
 
-    String form = shop.page(linkOf(shop.page("unpaid-invoices"), "Write off"));
+    assertThat(shop.text("open-invoices")).contains("Ada");
+    String form = shop.page(linkOf(page(order), "Write off"));
     assertThat(form).contains("counts as a sale").doesNotContain("dispute");
     assertThat(textOf(shop.submitForm(form)))
         .contains("|Written off|$10.00|Amount due|$0.00|", "|Record payment|")
         .containsOnlyOnce("Amount due")
         .doesNotContain("|Write off|");
-    assertThat(shop.text("unpaid-invoices")).doesNotContain("Ada");
+    assertThat(shop.text("open-invoices")).doesNotContain("Ada");
     assertThat(shop.text("orders?state=SHIPPED_UNPAID")).contains("|Written off|");
     assertThat(shop.page("orders.csv"))
         .endsWith(",10.00,0.00,10.00,0.00,0.00,0.00,0.00,10.00,0.00,,0.00,0.00,0.00,,,,,,,\r\n")
-        .contains(",\"Net sales\",\"Written off\"");
+        .contains(",\"Revenue\",\"Written off\"");
 
     record(order, PaymentEvent.received("late", Money.of(1_000)));
     assertThat(shop.text("orders")).doesNotContain("Written off");

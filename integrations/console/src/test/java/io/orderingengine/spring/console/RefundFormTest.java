@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
@@ -15,6 +16,7 @@ import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,10 +121,10 @@ final class RefundFormTest {
     assertThat(refunded()).isEqualTo(500);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"refund", "refund-v2", "refund-v3"})
-  void everyCodeRefundsAnAmount(String code) throws Exception {
-    shop.performAction("act?do=refund&id=" + order.id(), "do", code, "amount", "5", "pressed", "");
+  @Test
+  void scriptRefundsAnAmount() throws Exception {
+    shop.performAction(
+        "act?do=refund&id=" + order.id(), "do", "refund", "amount", "5", "pressed", "");
 
     assertThat(refunded()).isEqualTo(500);
   }
@@ -138,7 +140,10 @@ final class RefundFormTest {
     refund(offMugs, "10");
     assertThat(textOf(submit(mugs, "1", "preview", "true"))).contains("|Total refund|$16.40|");
     orders
-        .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1).keep(Money.of(100))))
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1).keep(Money.of(100))),
+            UUID.randomUUID().toString())
         .orElseThrow();
 
     assertThat(textOf(shop.orderPage(order.id())))
@@ -194,10 +199,9 @@ final class RefundFormTest {
     assertThat(refunded()).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"refund-items", "refund-items-v2", "refund-items-v3", "refund-items-v4"})
-  void everyCodeRefundsUnitsAndDelivery(String code) throws Exception {
-    assertThat(submit("do", code, mugs, "1", "fee", "1", "pressed", ""))
+  @Test
+  void scriptRefundsUnitsAndDelivery() throws Exception {
+    assertThat(submit("do", "refund-items", mugs, "1", "fee", "1", "pressed", ""))
         .contains("Granted a refund of $22.40.");
   }
 

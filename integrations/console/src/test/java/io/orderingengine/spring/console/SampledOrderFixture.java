@@ -7,6 +7,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -157,12 +159,18 @@ final class SampledOrderFixture {
       case SHIP -> orders.ship(id);
       case VOID ->
           orders.voidShipment(
-              id, orders.shipments(id).stream().mapToLong(Shipment::id).max().orElse(1));
+              id,
+              orders.details(id).orElseThrow().shipments().stream()
+                  .mapToLong(Shipment::id)
+                  .max()
+                  .orElse(1));
       case RETURN ->
-          refunds.refundItems(
-              id, List.of(pick(List.of(unit, unit.fromCustomer(), unit.keep(amount)))));
+          refunds.grantRefund(
+              id,
+              NewRefund.empty().item(pick(List.of(unit, unit.fromCustomer(), unit.keep(amount)))),
+              UUID.randomUUID().toString());
       case EXCHANGE -> orders.exchange(id, unit, sizes.get(1 - sizes.indexOf(size)), key);
-      case REFUND -> refunds.refund(id, amount);
+      case REFUND -> refunds.refundGoodwill(id, amount);
       case WAIVE -> orders.waive(id, key);
       case WAIVE_PART -> orders.waive(id, amount, key);
       case REFUND_MANUALLY -> payments.recordManualRefund(oldestRefund());
@@ -177,7 +185,7 @@ final class SampledOrderFixture {
       case COLLECT -> payments.collect(id, key);
       case COLLECT_PART -> payments.collect(id, amount, key);
       case DASHBOARD_REFUND_OF_CREDIT -> {
-        var unused = orders.asStoreCredit().refund(id, amount);
+        var unused = orders.asStoreCredit().refundGoodwill(id, amount);
         yield refundInDashboard(key, pick(List.of(amount, refundable())));
       }
       case DASHBOARD_REFUND -> refundInDashboard("refund", amount);

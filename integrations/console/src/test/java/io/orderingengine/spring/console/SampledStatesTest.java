@@ -23,7 +23,7 @@ import org.springframework.web.util.HtmlUtils;
 @Tag("everything")
 final class SampledStatesTest {
   private static final List<String> LISTS =
-      List.of("reversed-orders", "unpaid-invoices", "refunded-unshipped-orders", "overdue-orders");
+      List.of("reversed-orders", "open-invoices", "refunded-unshipped-orders", "overdue-orders");
   private static final Set<String> WITHOUT_MONEY =
       Set.of("ship", "already-left", "accept", "tracking", "void-shipment", "metadata");
 
@@ -146,7 +146,7 @@ final class SampledStatesTest {
     if (form.contains("name=\"bankReference\"")) {
       typed.addAll(List.of("amount", "30"));
     }
-    if (form.contains("value=\"refund-v3\"")) {
+    if (form.contains("value=\"refund\"")) {
       typed.addAll(List.of("amount", "1"));
     }
     if (form.contains("name=\"fee\"") && !form.contains("type=\"number\"")) {

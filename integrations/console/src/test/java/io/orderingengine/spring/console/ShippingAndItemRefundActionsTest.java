@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
@@ -14,6 +15,7 @@ import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +51,10 @@ final class ShippingAndItemRefundActionsTest {
   void shippingListShowsCustomerAndUnshippedUnits() throws Exception {
     shop.engine
         .orders()
-        .refundItems(order.id(), List.of(ReturnedItem.toStock(mug, 1)))
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1)),
+            UUID.randomUUID().toString())
         .orElseThrow();
     assertThat(shop.text(TO_SHIP)).contains("|Orders to ship: 1|", "|Ada|2 × Mug|Ship|");
 
@@ -97,7 +102,7 @@ final class ShippingAndItemRefundActionsTest {
     Order unselected = buy();
     String form =
         shop.page("act?do=ship-orders&order-%s=on&order-%s=on".formatted(order.id(), changed.id()));
-    shop.engine.orders().refund(changed.id(), Money.of(1)).orElseThrow();
+    shop.engine.orders().refundGoodwill(changed.id(), Money.of(1)).orElseThrow();
 
     assertThat(textOf(shop.submitForm(form))).contains("|Shipped|1|Skipped|1|");
     assertThat(Stream.of(order, changed, unselected).map(each -> shop.find(each).state()))

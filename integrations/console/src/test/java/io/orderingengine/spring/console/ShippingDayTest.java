@@ -47,7 +47,9 @@ final class ShippingDayTest {
   }
 
   private List<OrderId> shipped() {
-    return Stream.of(first, second, third).filter(id -> !orders.shipments(id).isEmpty()).toList();
+    return Stream.of(first, second, third)
+        .filter(id -> !orders.details(id).orElseThrow().shipments().isEmpty())
+        .toList();
   }
 
   private long onHand() {

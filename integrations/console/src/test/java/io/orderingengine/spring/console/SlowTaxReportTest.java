@@ -57,7 +57,7 @@ final class SlowTaxReportTest {
     timeOfTotals = PageReadLimiter.SCAN_TIMEOUT.minusMillis(20);
     for (int i = 0; i <= PageReadLimiter.MAX_CONCURRENT_READS; i++) {
       assertThat(shop.text("reports"))
-          .contains("|Net sales incl. tax|1,190|", "|All|1|1,190|", "could not be loaded")
+          .contains("|Revenue incl. tax|1,190|", "|All|1|1,190|", "could not be loaded")
           .doesNotContain("19%");
     }
     assertThat(taxReads).hasValueLessThanOrEqualTo(1);
@@ -74,7 +74,7 @@ final class SlowTaxReportTest {
     untaxed.payByCard(Checkout.by(untaxed.customer("Ada", 0)).item(untaxed.mug(1_000), 1), "card");
 
     assertThat(untaxed.text("reports"))
-        .contains("|Net sales incl. tax|1,000|")
+        .contains("|Revenue incl. tax|1,000|")
         .doesNotContain("Tax by rate");
     assertThat(taxReads).hasValue(0);
   }

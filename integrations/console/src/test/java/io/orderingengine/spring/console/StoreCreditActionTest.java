@@ -32,7 +32,7 @@ final class StoreCreditActionTest {
   @BeforeEach
   void giveCredit() {
     assertThat(shop.orderPage(order.id())).doesNotContain(TITLE);
-    shop.engine.orders().asStoreCredit().refund(order.id(), Money.of(2_140)).orElseThrow();
+    shop.engine.orders().asStoreCredit().refundGoodwill(order.id(), Money.of(2_140)).orElseThrow();
   }
 
   private String form() {
@@ -164,28 +164,28 @@ final class StoreCreditActionTest {
     return console.send(post(address)).getStatus();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"refund-store-credit", "refund-store-credit-v2"})
-  void scriptTakesItsAmountOrElseAllOrNothing(String code) throws Exception {
+  @Test
+  void scriptTakesItsAmountOrElseAllOrNothing() throws Exception {
     spend(140);
 
-    assertThat(script(shop, code, "")).isEqualTo(409);
-    assertThat(script(hiding("refund-store-credit"), code, "&amount=5")).isEqualTo(400);
-    assertThat(script(shop, code, "&amount=5")).isEqualTo(303);
+    assertThat(script(shop, "refund-store-credit", "")).isEqualTo(409);
+    assertThat(script(hiding("refund-store-credit"), "refund-store-credit", "&amount=5"))
+        .isEqualTo(400);
+    assertThat(script(shop, "refund-store-credit", "&amount=5")).isEqualTo(303);
     assertThat(pending()).containsExactly(500L);
   }
 
   /** The two calls store different fingerprints, which a repeated form must match. */
   @Test
   void wholeCreditIsRefundedThroughTheCallWithoutAnAmount() throws Exception {
-    assertThat(script(shop, "refund-store-credit-v2", "&amount=21.40&key=k")).isEqualTo(303);
+    assertThat(script(shop, "refund-store-credit", "&amount=21.40&key=k")).isEqualTo(303);
 
     assertThat(shop.engine.payments().refundStoreCredit(order.id(), "k").wasReplayed()).isTrue();
   }
 
   @Test
   void partOfTheCreditIsRefundedThroughTheCallWithAnAmount() throws Exception {
-    assertThat(script(shop, "refund-store-credit-v2", "&amount=5&key=k")).isEqualTo(303);
+    assertThat(script(shop, "refund-store-credit", "&amount=5&key=k")).isEqualTo(303);
 
     assertThat(
             shop.engine.payments().refundStoreCredit(order.id(), Money.of(500), "k").wasReplayed())

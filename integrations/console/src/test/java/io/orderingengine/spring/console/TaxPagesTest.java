@@ -5,6 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
@@ -14,6 +15,7 @@ import io.orderingengine.value.Money;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class TaxPagesTest {
@@ -36,7 +38,12 @@ final class TaxPagesTest {
   }
 
   private void returnOne(Order order, ProductOptionId option) {
-    orders.refundItems(order.id(), List.of(ReturnedItem.toStock(option, 1))).orElseThrow();
+    orders
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(option, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
   }
 
   @Test
@@ -95,7 +102,7 @@ final class TaxPagesTest {
     String page = shop.page("reports?first=2026-03-01");
     assertThat(ConsoleFixture.textOf(page))
         .contains(
-            "|Net sales incl. tax|19,884|",
+            "|Revenue incl. tax|19,884|",
             "|7%|70|2,140|140|1,070|70|0|0|1,000|1,070|"
                 + "8.875%|639|8,710|710|0|0|871|71|7,200|7,839|"
                 + "19%|475|2,975|475|0|0|0|0|2,500|2,975|"

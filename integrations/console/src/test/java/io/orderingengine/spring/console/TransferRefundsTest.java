@@ -242,7 +242,8 @@ final class TransferRefundsTest {
     OrderId id = cancelled("manual-7");
     payments.record(id, PaymentEvent.refunded("manual-7", "out-1", Money.of(500))).orElseThrow();
 
-    assertThat(textOf(shop.orderPage(id))).contains("|Refunded by transfer|-500|Net paid|0|");
+    assertThat(textOf(shop.orderPage(id)))
+        .contains("|Refunded by transfer|-500|Paid less refunds|0|");
     assertNoProviderIn(List.of(shop.orderPage(id), shop.page("payments.csv")));
   }
 
@@ -270,7 +271,7 @@ final class TransferRefundsTest {
   void exportHasEachRefundToTransferAndNoFormula() throws Exception {
     OrderId mixed = orders.cancel(mixedOrder()).orElseThrow().id();
     OrderId hostile = shop.payByCard(cart.externalId("=1+1"), "manual-8;@SUM(A1)").id();
-    orders.refund(hostile, Money.of(70)).orElseThrow();
+    orders.refundGoodwill(hostile, Money.of(70)).orElseThrow();
 
     String file = shop.page(linkOf(shop.page("repayments"), "Export refunds to transfer"));
 

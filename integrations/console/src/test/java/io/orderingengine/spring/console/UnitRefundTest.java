@@ -27,6 +27,7 @@ import io.orderingengine.value.Money;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,7 +72,12 @@ final class UnitRefundTest {
     Order alone = paid(onlyLp);
     Order mixed = paid(onlyLp.item(shirts.get(0), 1));
     Order refunded = paid(onlyLp.item(shirts.get(0), 1));
-    orders.refundItems(refunded.id(), List.of(ReturnedItem.toStock(lp, 1))).orElseThrow();
+    orders
+        .grantRefund(
+            refunded.id(),
+            NewRefund.empty().item(ReturnedItem.toStock(lp, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
     Order shipped = orders.ship(paid(onlyLp).id()).orElseThrow();
     long stock = stock();
 

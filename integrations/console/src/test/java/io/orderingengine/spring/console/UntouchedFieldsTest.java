@@ -6,13 +6,14 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.value.Money;
-import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ final class UntouchedFieldsTest {
 
     submitTwice(form);
 
-    assertThat(orders.shipments(id).get(0).reference()).isEqualTo("new");
+    assertThat(orders.details(id).orElseThrow().shipments().get(0).reference()).isEqualTo("new");
   }
 
   @ParameterizedTest
@@ -97,7 +98,12 @@ final class UntouchedFieldsTest {
   void proposedAmountFollowsTheOrder(String action, String proposed) throws Exception {
     OrderId order = orders.acceptUnpaid(orders.place(cart).orElseThrow().id()).orElseThrow().id();
     String form = shop.page("act?do=" + action + "&id=" + order);
-    orders.refundItems(order, List.of(ReturnedItem.toStock(mug, 1))).orElseThrow();
+    orders
+        .grantRefund(
+            order,
+            NewRefund.empty().item(ReturnedItem.toStock(mug, 1)),
+            UUID.randomUUID().toString())
+        .orElseThrow();
 
     assertThat(submit(form, "note", "kept"))
         .containsPattern("name=\"(amount|units-\\d+)\"[^>]* value=\"" + proposed + "\"");

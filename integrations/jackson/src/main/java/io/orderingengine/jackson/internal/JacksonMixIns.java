@@ -5,6 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonCreator.Mode.PROPERTIES;
 import static com.fasterxml.jackson.annotation.JsonProperty.Access.READ_ONLY;
 import static java.util.Map.entry;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -23,7 +24,6 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.Exchange;
-import io.orderingengine.order.ItemizedRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderDetails;
@@ -31,7 +31,6 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderLine;
 import io.orderingengine.order.OrderReason;
-import io.orderingengine.order.RefundLine;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.order.TaxBreakdown;
@@ -54,6 +53,7 @@ import io.orderingengine.value.Position;
 import io.orderingengine.value.Rejection;
 import java.beans.ConstructorProperties;
 import java.lang.reflect.Method;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -99,38 +99,20 @@ public final class JacksonMixIns {
           entry(JournalLine.class, JournalLineMixIn.class),
           entry(OrderItem.class, OrderItemMixIn.class),
           entry(PendingRefund.class, PendingRefundMixIn.class),
-          entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class));
-
-  /** The starter's modules omit this mix-in: their rejections have no code and no message. */
-  public static final Map<Class<?>, Class<?>> REJECTIONS =
-      Map.of(Rejection.class, RejectionMixIn.class);
-
-  /** The opt-in fields. A strict reader without these mix-ins fails on them. */
-  public static final Map<Class<?>, Class<?>> DERIVED_FIELDS =
-      Map.of(
-          Rejection.class,
-          RejectionMixIn.class,
-          RefundLine.class,
-          RefundLineMixIn.class,
-          ItemizedRefund.class,
-          ItemizedRefundMixIn.class,
-          Order.class,
-          OrderMixIn.class,
-          OrderAccount.class,
-          OrderAccountMixIn.class,
-          Charges.class,
-          ChargesMixIn.class,
-          Totals.class,
-          TotalsMixIn.class,
-          Amounts.class,
-          AmountsMixIn.class);
+          entry(RecordedPaymentEvent.class, RecordedPaymentEventMixIn.class),
+          entry(Rejection.class, RejectionMixIn.class),
+          entry(Order.class, OrderMixIn.class),
+          entry(OrderLine.class, OrderLineMixIn.class),
+          entry(OrderAccount.class, OrderAccountMixIn.class),
+          entry(Charges.class, ChargesMixIn.class),
+          entry(Totals.class, TotalsMixIn.class),
+          entry(Amounts.class, AmountsMixIn.class));
 
   private JacksonMixIns() {}
 
   /** Returns the mix-ins' methods that add a property to the type's components and getters. */
-  public static List<Method> addedProperties(Class<?> type, boolean hasDerivedFields) {
-    return (hasDerivedFields ? Stream.of(MIX_INS, DERIVED_FIELDS) : Stream.of(MIX_INS))
-        .flatMap(mixIns -> mixIns.entrySet().stream())
+  public static List<Method> addedProperties(Class<?> type) {
+    return MIX_INS.entrySet().stream()
         .filter(mixIn -> mixIn.getKey().isAssignableFrom(type))
         .flatMap(mixIn -> Stream.of(mixIn.getValue().getDeclaredMethods()))
         .filter(method -> method.isAnnotationPresent(JsonProperty.class))
@@ -315,35 +297,7 @@ public final class JacksonMixIns {
     abstract Money lowestPrice();
   }
 
-  /**
-   * Uses {@code ConstructorProperties}, whose names are implicit, so that a naming strategy renames
-   * {@code creditNotes}.
-   */
   private abstract static class OrderDetailsMixIn {
-    @ConstructorProperties({
-      "order",
-      "lines",
-      "metadata",
-      "shipments",
-      "exchanges",
-      "tax",
-      "creditNotes",
-      "refundableFee",
-      "successor",
-      "reasons"
-    })
-    OrderDetailsMixIn(
-        Order order,
-        List<OrderLine> lines,
-        Map<String, String> metadata,
-        List<Shipment> shipments,
-        List<Exchange> exchanges,
-        @Nullable TaxBreakdown tax,
-        List<CreditNote> creditNotes,
-        Money refundableFee,
-        @Nullable OrderId successor,
-        List<OrderReason> reasons) {}
-
     @JsonProperty
     abstract Order order();
 
@@ -375,6 +329,7 @@ public final class JacksonMixIns {
     abstract List<OrderReason> reasons();
   }
 
+  /** The names of {@code ConstructorProperties} are implicit, so a naming strategy renames them. */
   private abstract static class PeriodBalancesMixIn {
     @ConstructorProperties({"days", "total"})
     PeriodBalancesMixIn(Map<LocalDate, BalanceTotals> days, BalanceTotals total) {}
@@ -418,14 +373,17 @@ public final class JacksonMixIns {
     abstract Money closing();
   }
 
-  private interface RefundLineMixIn {
-    @JsonProperty(access = READ_ONLY)
-    Money amount();
-  }
-
-  private interface ItemizedRefundMixIn {
-    @JsonProperty(access = READ_ONLY)
-    Money charges();
+  /** Stored JSON can lack the remaining quantity; see {@link StoredDetails}. */
+  private abstract static class OrderLineMixIn {
+    OrderLineMixIn(
+        long itemId,
+        ProductOptionId optionId,
+        @Nullable String name,
+        long quantity,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) long remainingQuantity,
+        Money unitPrice,
+        @Nullable BigDecimal taxPercent,
+        Money refundable) {}
   }
 
   private interface OrderMixIn {
@@ -434,18 +392,21 @@ public final class JacksonMixIns {
   }
 
   private interface OrderAccountMixIn {
+    @JsonAlias({"net", "Net", "NET"})
+    Money revenue();
+
     @JsonProperty(access = READ_ONLY)
     Money outstanding();
   }
 
   private interface ChargesMixIn {
     @JsonProperty(access = READ_ONLY)
-    Money net();
+    Money remaining();
   }
 
   private interface TotalsMixIn {
     @JsonProperty(access = READ_ONLY)
-    Amounts net();
+    Amounts revenue();
   }
 
   private interface AmountsMixIn {

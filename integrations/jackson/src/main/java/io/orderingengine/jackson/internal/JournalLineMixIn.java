@@ -1,5 +1,6 @@
 package io.orderingengine.jackson.internal;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.report.JournalLine;
@@ -23,7 +24,7 @@ abstract class JournalLineMixIn {
     "manual",
     "topUps",
     "balances",
-    "netSales",
+    "revenue",
     "tax"
   })
   JournalLineMixIn(
@@ -38,7 +39,16 @@ abstract class JournalLineMixIn {
       Money manual,
       Money topUps,
       Money balances,
-      Money netSales,
+      @JsonAlias({
+            "netSales",
+            "NetSales",
+            "net_sales",
+            "NET_SALES",
+            "netsales",
+            "net-sales",
+            "net.sales"
+          })
+          Money revenue,
       Money tax) {}
 
   @JsonProperty
@@ -75,7 +85,7 @@ abstract class JournalLineMixIn {
   abstract Money balances();
 
   @JsonProperty
-  abstract Money netSales();
+  abstract Money revenue();
 
   @JsonProperty
   abstract Money tax();

@@ -29,7 +29,7 @@ final class WholeNumbers {
   }
 
   static boolean isEngineType(Class<?> type) {
-    return ENGINE_PACKAGES.matcher(type.getPackageName()).matches();
+    return type == StoredEvent.class || ENGINE_PACKAGES.matcher(type.getPackageName()).matches();
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
@@ -39,8 +40,12 @@ final class ImportedShopAssertions {
             .toList()) {
       List<OrderHistoryEntry> history = engine.orders().history(order.id());
       assertExplains(order, history);
-      charges = charges.plus(engine.reports().charges(List.of(order.id())).get(order.id()));
-      assertThat(engine.orders().refunds(order.id()))
+      OrderAccount account = engine.orders().account(order.id()).orElseThrow();
+      charges =
+          charges.plus(
+              new Charges(
+                  account.collectedCharges(), account.refundedCharges(), account.unallocated()));
+      assertThat(engine.orders().details(order.id()).orElseThrow().creditNotes())
           .as("refunds of %s", order.id())
           .noneMatch(refund -> refund.amount().isNegative());
       history.forEach(entry -> years.add(entry.time().atZone(ZoneOffset.UTC).getYear()));
@@ -52,7 +57,7 @@ final class ImportedShopAssertions {
     Totals totals =
         years.stream().map(year -> totals(engine, year)).reduce(Totals.ZERO, Totals::plus);
     assertThat(totals.orders()).as("paid orders").isEqualTo(paid);
-    assertThat(totals.net()).as("net of %s", totals).isEqualTo(held);
+    assertThat(totals.revenue()).as("revenue of %s", totals).isEqualTo(held);
     assertThat(
             years.stream()
                 .flatMap(year -> charges(engine, year))

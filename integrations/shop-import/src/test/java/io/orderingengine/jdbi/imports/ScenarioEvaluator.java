@@ -8,6 +8,7 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
@@ -30,8 +31,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,7 +83,11 @@ final class ScenarioEvaluator {
         words -> {
           var item = ReturnedItem.toStock(option(words, 2), number(words, 1));
           return describeRefunds(
-              order(words, 3), id -> engine.orders().refundItems(id, List.of(item)));
+              order(words, 3),
+              id ->
+                  engine
+                      .orders()
+                      .grantRefund(id, NewRefund.empty().item(item), UUID.randomUUID().toString()));
         });
     steps.put(
         "account of order *",

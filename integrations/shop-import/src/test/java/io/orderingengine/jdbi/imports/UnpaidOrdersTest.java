@@ -15,6 +15,7 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.spi.Table;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
+import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,8 +93,8 @@ class UnpaidOrdersTest {
   @Test
   void shippedInvoiceIsListedAndCanBeReturned() throws Exception {
     try (OrderingEngine engine = imported(shop(SHIPPED + AWAITED))) {
-      assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(9)).items())
-          .extracting(Order::id)
+      assertThat(engine.reports().openInvoices(ZoneOffset.UTC, PageRequest.oldestFirst(9)).items())
+          .extracting(invoice -> invoice.order().id())
           .containsExactly(ORDER);
       assertThat(engine.orders().cancel(ORDER).isAccepted()).isFalse();
 

@@ -8,6 +8,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 
 /**
  * Sells through the API: for 35 months that leave no open work, and then for one month that ends at
@@ -188,9 +190,18 @@ final class OldShop {
             orders.ship(id, NewShipment.ofRest().reference("TRK" + id), "ship" + id).orElseThrow());
     List<ReturnedItem> item = List.of(ReturnedItem.toStock(order.items().get(0).optionId(), 1));
     if (fate < 6) {
-      later.add(() -> orders.refundItems(id, item).orElseThrow());
+      later.add(
+          () ->
+              orders
+                  .grantRefund(id, NewRefund.empty().items(item), UUID.randomUUID().toString())
+                  .orElseThrow());
     } else if (fate == 6 && payment != null) {
-      later.add(() -> orders.asStoreCredit().refundItems(id, item).orElseThrow());
+      later.add(
+          () ->
+              orders
+                  .asStoreCredit()
+                  .grantRefund(id, NewRefund.empty().items(item), UUID.randomUUID().toString())
+                  .orElseThrow());
     } else if (fate == 7 && payment != null) {
       later.add(
           () ->

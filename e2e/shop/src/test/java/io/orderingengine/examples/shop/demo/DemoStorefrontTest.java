@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -135,7 +136,10 @@ final class DemoStorefrontTest {
 
     engine
         .orders()
-        .refundItems(order, List.of(ReturnedItem.toStock(plate, 1).keep(Money.of(1_08))))
+        .grantRefund(
+            order,
+            NewRefund.empty().item(ReturnedItem.toStock(plate, 1).keep(Money.of(1_08))),
+            UUID.randomUUID().toString())
         .orElseThrow();
 
     assertThat(act(order, "cancel").text())

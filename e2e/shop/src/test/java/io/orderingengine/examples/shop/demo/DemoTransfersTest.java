@@ -197,7 +197,7 @@ final class DemoTransfersTest {
   @Test
   void noPageSaysRefundedBeforeStaffHaveSentTheMoney() {
     transfer(14_04);
-    engine.orders().refund(order, Money.of(14_04)).orElseThrow();
+    engine.orders().refundGoodwill(order, Money.of(14_04)).orElseThrow();
     runMaintenance();
     assertThat(page()).contains("To be refunded").doesNotContain("Refunded");
     assertThat(myOrders()).contains("To be refunded").doesNotContain("Refunded");

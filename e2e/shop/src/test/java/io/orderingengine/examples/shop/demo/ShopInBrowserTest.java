@@ -199,7 +199,7 @@ final class ShopInBrowserTest {
       awaitMessage(visit, "Thank you! .*");
       Order order = engine.orders().page(OrderQuery.all(), NEWEST).items().get(0);
       engine.orders().ship(order.id()).orElseThrow();
-      engine.orders().refund(order.id(), Money.of(4_00)).orElseThrow();
+      engine.orders().refundGoodwill(order.id(), Money.of(4_00)).orElseThrow();
       visit.until(
           "the refund is shown", () -> newestOrder(visit).contains("To be refunded: $4.00."));
       assertThat(newestOrder(visit)).contains("Shipped.").doesNotContain("Cancel", "Refunded");

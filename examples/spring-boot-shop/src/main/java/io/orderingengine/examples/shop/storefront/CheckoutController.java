@@ -73,7 +73,7 @@ final class CheckoutController {
   private void quote(Checkout checkout, Model model) {
     Quote quote = engine.orders().quotePlace(checkout);
     model.addAttribute("checkout", checkout).addAttribute("quote", quote);
-    model.addAttribute("tax", quote.tax(checkout)).addAttribute("problems", problems.of(quote));
+    model.addAttribute("tax", quote.tax()).addAttribute("problems", problems.of(quote));
   }
 
   /** Returns the contact of the order to replace, or else of the latest order or the account. */

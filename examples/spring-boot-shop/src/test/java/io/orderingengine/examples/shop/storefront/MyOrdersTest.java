@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,7 +133,12 @@ final class MyOrdersTest {
   void customerCannotCancelToGetADepositBack() {
     Order order = orders.checkout(cart).orElseThrow();
     ReturnedItem unit = ReturnedItem.toStock(order.items().get(0).optionId(), 1);
-    orders.refundItems(order.id(), List.of(unit.keep(Money.of(3_00)))).orElseThrow();
+    orders
+        .grantRefund(
+            order.id(),
+            NewRefund.empty().item(unit.keep(Money.of(3_00))),
+            UUID.randomUUID().toString())
+        .orElseThrow();
 
     assertThatThrownBy(() -> mine.cancel(current(order))).isInstanceOf(CustomerException.class);
     assertThatThrownBy(() -> mine.cancel(order)).isInstanceOf(RejectedException.class);

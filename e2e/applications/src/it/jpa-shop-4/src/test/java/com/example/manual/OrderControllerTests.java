@@ -44,7 +44,7 @@ class OrderControllerTests {
   void jsonFormatAndProblemDetailsApplyInWebMvcSlice() throws Exception {
     User ada = shop.user("Ada", 10_000);
     ProductOption mug = shop.product("Mug", 4_000, 5);
-    shop.engine().orders().checkout(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
+    shop.engine().orders().place(Checkout.by(ada.id()).item(mug.id(), 1)).orElseThrow();
 
     web.perform(get("/users/{user}/orders", ada.id()))
         .andExpect(status().isOk())

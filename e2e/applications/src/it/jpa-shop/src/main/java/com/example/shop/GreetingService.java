@@ -42,7 +42,7 @@ public class GreetingService {
    */
   public boolean orderOnce(Checkout cart, String key) {
     greetings.count();
-    Outcome<Order> outcome = engine.orders().checkout(cart, key);
+    Outcome<Order> outcome = engine.orders().place(cart, key);
     Order order = outcome.orElseThrow();
     if (!outcome.wasReplayed()) {
       greetings.save(new Greeting(order.id().value(), key));

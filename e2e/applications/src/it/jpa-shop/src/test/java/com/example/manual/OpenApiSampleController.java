@@ -3,7 +3,7 @@ package com.example.manual;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductPage;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.order.ItemizedRefund;
+import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
@@ -109,8 +109,8 @@ class OpenApiSampleController {
   }
 
   @GetMapping("/credit-note")
-  ItemizedRefund creditNote() throws Exception {
-    return (ItemizedRefund) SampleRecords.sample(ItemizedRefund.class, true);
+  CreditNote creditNote() throws Exception {
+    return (CreditNote) SampleRecords.sample(CreditNote.class, true);
   }
 
   @GetMapping("/samples")

@@ -44,9 +44,6 @@ abstract class OpenApiSuite {
   @Value("${local.server.port}")
   private int port;
 
-  @Value("${ordering-engine.json-derived-fields:false}")
-  private boolean hasDerivedFields;
-
   private ShopHttpClient http;
   private OpenApiDocument api;
   private String orders;
@@ -134,21 +131,19 @@ abstract class OpenApiSuite {
   }
 
   @Test
-  void problemOfQuoteHasItsCodeIfEnabled() {
+  void problemOfQuoteHasItsCode() {
     JsonResponse quote = http.post("/cart/quote", "", cart(21));
     assertDocumented("post /cart/quote", 200, quote);
-    assertThat(quote.at("$.problems[*].code"))
-        .isEqualTo(hasDerivedFields ? List.of("OUT_OF_STOCK") : List.of());
+    assertThat(quote.at("$.problems[*].code")).isEqualTo(List.of("OUT_OF_STOCK"));
     JsonNode problem = api.root().requiredAt("/components/schemas/Quote/properties/problems/items");
-    assertThat(problem.path("properties").has("code")).isEqualTo(hasDerivedFields);
+    assertThat(problem.path("properties").has("code")).isTrue();
   }
 
   @Test
-  void lineOfCreditNoteHasItsAmountIfEnabled() {
+  void lineOfCreditNoteHasItsAmount() {
     JsonResponse note = http.get("/credit-note");
     assertDocumented("get /credit-note", 200, note);
-    assertThat(parse(note.response().body()).requiredAt("/lines/0").has("amount"))
-        .isEqualTo(hasDerivedFields);
+    assertThat(parse(note.response().body()).requiredAt("/lines/0").has("amount")).isTrue();
   }
 
   @Test

@@ -19,7 +19,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -185,8 +184,9 @@ class ShopApplicationTests {
         .startsWith("application/problem+json");
     assertThat(soldOut.at("$.code")).isEqualTo("OUT_OF_STOCK");
     assertThat(soldOut.at("$.type")).isEqualTo("urn:ordering-engine:problem:out-of-stock");
-    assertThat(soldOut.at("$.facts"))
-        .isEqualTo(Map.of("optionId", (int) mug.value(), "requested", 21, "available", 20));
+    assertThat(List.of("optionId", "requested", "available"))
+        .map(fact -> soldOut.at("$.facts." + fact))
+        .containsExactly((int) mug.value(), 21, 20);
     assertThat(buy("cart-3", 999_999_999, 1).status()).isEqualTo(404);
   }
 

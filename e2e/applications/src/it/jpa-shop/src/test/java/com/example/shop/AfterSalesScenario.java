@@ -56,7 +56,6 @@ final class AfterSalesScenario {
 
   void run(int customers) throws Exception {
     assertRollback();
-    // One customer goes first; JoinedFirstPaymentsTest covers a shop's concurrent first payments.
     Order first = visit(shop.user("First", 0));
     List<Callable<Order>> visits =
         Stream.generate(() -> shop.user("Customer", 0))
@@ -64,10 +63,10 @@ final class AfterSalesScenario {
             .<Callable<Order>>map(user -> () -> visit(user))
             .toList();
     ExecutorService browsers = Executors.newFixedThreadPool(customers);
-    long revenue = orders.account(first.id()).orElseThrow().net().amount();
+    long revenue = orders.account(first.id()).orElseThrow().revenue().amount();
     try {
       for (Future<Order> visit : browsers.invokeAll(visits)) {
-        revenue += orders.account(visit.get().id()).orElseThrow().net().amount();
+        revenue += orders.account(visit.get().id()).orElseThrow().revenue().amount();
         assertThat(engine.payments().pendingRefunds(visit.get().id())).isEmpty();
       }
     } finally {
@@ -117,7 +116,7 @@ final class AfterSalesScenario {
         () -> engine.payments().record(order.id(), payment).orElseThrow(),
         () -> orders.waive(order.id(), key).orElseThrow(),
         () -> orders.exchange(order.id(), tooSmall, large.id(), key).orElseThrow(),
-        () -> orders.asStoreCredit().refund(order.id(), credit, key).orElseThrow(),
+        () -> orders.asStoreCredit().refundGoodwill(order.id(), credit, key).orElseThrow(),
         () -> engine.balances().transfer(order.userId(), friend.id(), credit, key).orElseThrow(),
         () -> creditPendingRefund(order, key),
         () -> engine.payments().record(order.id(), chargeback).orElseThrow(),
@@ -125,7 +124,7 @@ final class AfterSalesScenario {
   }
 
   private void creditPendingRefund(Order order, String key) {
-    orders.refund(order.id(), DISPUTED, key + "/late").orElseThrow();
+    orders.refundGoodwill(order.id(), DISPUTED, key + "/late").orElseThrow();
     long pending = engine.payments().pendingRefunds(order.id()).get(0).id();
     engine.payments().settleAsStoreCredit(pending, key).orElseThrow();
   }

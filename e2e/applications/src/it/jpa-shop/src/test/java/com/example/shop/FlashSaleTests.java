@@ -29,7 +29,7 @@ class FlashSaleTests {
     ProductOptionId mugId = shop.product("Mug", 4_000, 5).id();
 
     var race =
-        shop.race(40).run(user -> engine.orders().checkout(Checkout.by(user.id()).item(mugId, 1)));
+        shop.race(40).run(user -> engine.orders().place(Checkout.by(user.id()).item(mugId, 1)));
 
     assertThat(race.accepted()).isEqualTo(5);
   }

@@ -153,7 +153,7 @@ final class HoldsScenario {
     boolean isHeld = held.contains(order.id());
     assertThat(order.state()).isEqualTo(isHeld ? OrderState.ON_HOLD : OrderState.SHIPPED);
     assertThat(order.holds()).hasSize(isHeld ? 1 : 0);
-    assertThat(orders.shipments(order.id())).hasSize(isHeld ? 0 : 1);
+    assertThat(orders.details(order.id()).orElseThrow().shipments()).hasSize(isHeld ? 0 : 1);
   }
 
   /** The reports include the sale and the invoice that this transaction has not yet committed. */
@@ -178,7 +178,7 @@ final class HoldsScenario {
     assertThat(sales.options().get(vase).unitsSold()).isEqualTo(invoices);
     assertThat(sales.options().get(vase).gross()).isEqualTo(Money.of(100).times(invoices));
     assertThat(sales.total().gross())
-        .isEqualTo(reports.totals(first, last, UTC).total().net().total());
+        .isEqualTo(reports.totals(first, last, UTC).total().revenue().total());
   }
 
   private List<Order> all() {

@@ -212,9 +212,9 @@ abstract class JpaShopSuite {
     } finally {
       browsers.shutdown();
     }
-    assertThat(engine.orders().taxes(orders).values())
+    assertThat(engine.orders().details(orders).values())
         .hasSize(CUSTOMERS)
-        .extracting(tax -> tax.order().tax())
+        .extracting(details -> details.tax().tax())
         .containsOnly(Money.of(3 + 1));
     assertThat(engine.audit().drifts()).isEmpty();
   }
@@ -452,7 +452,7 @@ abstract class JpaShopSuite {
             .toArray(CompletableFuture<?>[]::new);
     CompletableFuture.allOf(all).get(1, TimeUnit.MINUTES);
 
-    assertThat(engine.orders().shipments(order)).hasSize(20);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).hasSize(20);
   }
 
   @Test
@@ -488,7 +488,7 @@ abstract class JpaShopSuite {
         });
 
     assertThat(attempts).hasValueGreaterThan(1);
-    assertThat(engine.orders().shipments(order)).hasSize(1);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).hasSize(1);
   }
 
   @Test
@@ -505,7 +505,7 @@ abstract class JpaShopSuite {
         });
 
     assertThat(attempts).hasValueGreaterThan(1);
-    assertThat(engine.orders().shipments(order)).hasSize(1);
+    assertThat(engine.orders().details(order).orElseThrow().shipments()).hasSize(1);
   }
 
   /** Ends the current transaction's session. On a server, the driver does not notice it yet. */

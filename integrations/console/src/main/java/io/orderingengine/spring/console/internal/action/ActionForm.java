@@ -83,7 +83,7 @@ record ActionForm(Message title, PageContext context) {
   }
 
   private String postedCode() {
-    return FormCodes.posted(context.parameter("do"));
+    return context.parameter("do");
   }
 
   Html render(PreparedAction action) {

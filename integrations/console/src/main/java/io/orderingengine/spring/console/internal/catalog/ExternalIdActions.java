@@ -19,7 +19,6 @@ import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
-import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Outcome;
 import java.net.URLEncoder;
@@ -94,7 +93,7 @@ public record ExternalIdActions(OrderingEngine engine) {
                 "div",
                 html.prefilled(FIELD, isSku ? Message.NEW_SKU : Message.NEW_EXTERNAL_ID, old, 30),
                 html.hint(Message.EXTERNAL_ID_HINT)),
-            () -> review.isEmpty() ? CatalogActions.UNCHANGED : run(context, change, next, review))
+            () -> review.isEmpty() ? CatalogActions.UNCHANGED : run(change, next, review))
         .withReview(Review.required(review));
   }
 
@@ -104,14 +103,9 @@ public record ExternalIdActions(OrderingEngine engine) {
         : "“" + externalId + "”";
   }
 
-  private static Outcome<ActionResult> run(
-      PageContext context, Change change, String next, String detail) {
-    try {
-      return change
-          .to(next.isEmpty() ? null : next)
-          .map(changed -> ActionResult.of(ActionResultType.SAVED).withDetail(detail));
-    } catch (UnsupportedOperationException storeCannotReplaceKeys) {
-      throw new InvalidInputException(context.describe(storeCannotReplaceKeys));
-    }
+  private static Outcome<ActionResult> run(Change change, String next, String detail) {
+    return change
+        .to(next.isEmpty() ? null : next)
+        .map(changed -> ActionResult.of(ActionResultType.SAVED).withDetail(detail));
   }
 }

@@ -123,7 +123,7 @@ public record AmountDueActions(OrderForm form) {
     if (limit == null) {
       return;
     }
-    Money earlier = form.engine().reports().waived(form.order().id());
+    Money earlier = form.engine().orders().account(form.order().id()).orElseThrow().waived();
     if (amount.compareTo(limit.minus(earlier)) > 0) {
       throw new InvalidInputException(
           AMOUNT,

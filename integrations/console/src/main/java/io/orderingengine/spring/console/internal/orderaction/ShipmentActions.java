@@ -183,7 +183,7 @@ public record ShipmentActions(OrderingEngine engine) {
     long id = form.context().number("shipment");
     return form.context()
         .require(
-            engine.orders().shipments(form.order().id()).stream()
+            engine.orders().details(form.order().id()).orElseThrow().shipments().stream()
                 .filter(each -> each.id() == id)
                 .findAny());
   }

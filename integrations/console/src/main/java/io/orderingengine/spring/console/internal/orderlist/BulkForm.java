@@ -1,6 +1,5 @@
 package io.orderingengine.spring.console.internal.orderlist;
 
-import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -35,7 +34,7 @@ record BulkForm(BulkType type, LocalizedHtml html, Collection<DisplayedOrder> or
     Map<String, Object> fields = new TreeMap<>(context.parameters(OrderListFilter.FIELDS));
     fields.putAll(state);
     fields.put("orders", DisplayedOrder.encode(List.copyOf(orders)));
-    fields.put("do", FormCodes.posted(type.code));
+    fields.put("do", type.code);
     Money total = DisplayedOrder.sum(orders);
     String payout =
         total.isPositive()

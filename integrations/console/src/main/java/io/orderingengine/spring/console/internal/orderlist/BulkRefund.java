@@ -52,7 +52,7 @@ record BulkRefund(OrderingEngine engine, Clock clock, PageContext context) imple
 
   @Override
   public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
-    return orders.refund(shown.id(), shown.refund(), key).map(ActionResult::of);
+    return orders.refundGoodwill(shown.id(), shown.refund(), key).map(ActionResult::of);
   }
 
   @Override

@@ -57,18 +57,6 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         context);
   }
 
-  public Html unpaidInvoices(PageContext context) {
-    return show(
-        new Listing<>(
-            "unpaid-invoices",
-            Message.UNPAID_INVOICES,
-            Message.UNPAID_INVOICES_HINT,
-            Reports::unpaidInvoices),
-        orderColumns(Message.CREATED),
-        order -> row(context, order, order.createdAt()),
-        context);
-  }
-
   public Html openInvoices(PageContext context) {
     return show(
         new Listing<>(

@@ -3,10 +3,10 @@ package io.orderingengine.spring.console.internal.orderlist;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.order.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.report.Charges;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -54,7 +55,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
           Message.SALES,
           Message.CHARGEBACKS_AND_CORRECTIONS,
           Message.RECOVERED,
-          Message.NET_SALES,
+          Message.REVENUE,
           OrderHistoryType.WRITTEN_OFF,
           Message.WAIVED,
           Message.LEFT_TO_SHIP);
@@ -68,7 +69,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
         .map(column -> context.label(column) + (column == Message.CREATED ? " (" + zone + ")" : ""))
         .forEach(titles::add);
     titles.addAll(context.rules().addressKeys());
-    titles.add(context.translate(Message.NET_SALES_TAX));
+    titles.add(context.translate(Message.REVENUE_TAX));
     titles.add(context.label(OrderHistoryType.PAID) + " (" + zone + ")");
     titles.add(context.translate(Message.REFERENCE));
     titles.add(context.translate(Message.EMAIL));
@@ -82,12 +83,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch, PageContext context) {
     List<OrderId> ids = batch.stream().map(Order::id).toList();
-    Map<OrderId, Money> waived = engine.reports().waived(ids);
-    Map<OrderId, Charges> charges = engine.reports().charges(ids);
-    Map<OrderId, OrderTax> taxes = engine.orders().taxes(ids);
-    Map<OrderId, Money> netTax =
-        taxes.isEmpty() ? Map.of() : engine.reports().netTax(taxes.keySet());
-    Map<OrderId, Map<String, String>> metadata = engine.orders().metadata(ids);
+    Map<OrderId, OrderDetails> details = engine.orders().details(ids);
     Function<Order, DisplayedItems> items = DisplayedItems.of(engine, batch);
     Set<OrderId> waiting = new BatchReads(engine).waitingForStock(batch);
     Map<UserId, User> customers =
@@ -98,19 +94,22 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
               OrderId id = each.order().id();
               Optional<User> customer = Optional.ofNullable(customers.get(each.order().userId()));
               String name = customer.map(User::name).orElse("");
+              OrderAccount account = each.account();
+              OrderDetails own = Objects.requireNonNull(details.get(id));
               List<@Nullable Object> cells =
                   ChargeColumns.append(
                       row(
                           each,
                           waiting.contains(id) ? Message.WAITING_FOR_STOCK : each.order().state(),
                           name,
-                          items.apply(each.order()),
-                          waived.getOrDefault(id, Money.ZERO)),
-                      charges.getOrDefault(id, Charges.ZERO));
-              addTax(each, taxes.get(id), cells);
-              Map<String, String> details = metadata.getOrDefault(id, Map.of());
-              context.rules().addressKeys().forEach(key -> cells.add(details.get(key)));
-              cells.add(netTax.get(id));
+                          items.apply(each.order())),
+                      new Charges(
+                          account.collectedCharges(),
+                          account.refundedCharges(),
+                          account.unallocated()));
+              addTax(each, own, cells);
+              context.rules().addressKeys().forEach(key -> cells.add(own.metadata().get(key)));
+              cells.add(own.tax() == null ? null : account.tax());
               cells.add(paidAt(each));
               cells.add(each.order().payment().reference());
               cells.add(customer.map(User::email).orElse(null));
@@ -120,7 +119,8 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
 
   /** An order without rates has empty cells, because zero would read as tax-free. */
   private static void addTax(
-      OrderWithAccount listed, @Nullable OrderTax tax, List<@Nullable Object> cells) {
+      OrderWithAccount listed, OrderDetails details, List<@Nullable Object> cells) {
+    TaxBreakdown tax = details.tax();
     if (tax == null) {
       cells.add(null);
       cells.add(null);
@@ -128,9 +128,11 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
       cells.add(Money.ZERO);
       cells.add(Money.ZERO);
     } else {
-      cells.add(tax.order().tax());
+      cells.add(tax.tax());
       cells.add(
-          tax.refunds().values().stream().map(TaxBreakdown::tax).reduce(Money.ZERO, Money::plus));
+          details.creditNotes().stream()
+              .map(note -> Objects.requireNonNull(note.tax()).tax())
+              .reduce(Money.ZERO, Money::plus));
     }
   }
 
@@ -147,7 +149,7 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
   }
 
   private static List<@Nullable Object> row(
-      OrderWithAccount listed, Enum<?> state, String customer, DisplayedItems items, Money waived) {
+      OrderWithAccount listed, Enum<?> state, String customer, DisplayedItems items) {
     Order order = listed.order();
     OrderAccount account = listed.account();
     return Arrays.asList(
@@ -166,9 +168,9 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
         account.sales(),
         account.chargebacks(),
         account.recovered(),
-        account.net(),
+        account.revenue(),
         account.writtenOff(),
-        waived,
+        account.waived(),
         OrderStates.canShip(order) ? String.join(", ", OptionUnits.linesToShip(order)) : null);
   }
 }

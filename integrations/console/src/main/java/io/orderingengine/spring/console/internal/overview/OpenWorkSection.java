@@ -47,7 +47,7 @@ record OpenWorkSection(
               .link("repayments", "is-open"));
     }
     int stuck = stuckRefunds(work, transfers);
-    tiles.add(unpaidInvoices());
+    tiles.add(openInvoices());
     tiles.add(problem(Message.STUCK_REFUNDS, stuck, "repayments?stuck=true"));
     tiles.add(problem(Message.REVERSED_ORDERS, work.reversedOrders(), "reversed-orders"));
     tiles.add(
@@ -147,11 +147,15 @@ record OpenWorkSection(
     return DashboardTile.of(context, label, shown, hasMore ? shown : MAX_ORDERS);
   }
 
-  private Html unpaidInvoices() {
+  private Html openInvoices() {
     int count =
-        engine.reports().unpaidInvoices(PageRequest.oldestFirst(MAX_INVOICES)).items().size();
-    return DashboardTile.of(context, Message.UNPAID_INVOICES, count, MAX_INVOICES)
-        .link("unpaid-invoices", count == 0 ? "is-closed" : "is-notice");
+        engine
+            .reports()
+            .openInvoices(context.zone(), PageRequest.oldestFirst(MAX_INVOICES))
+            .items()
+            .size();
+    return DashboardTile.of(context, Message.OPEN_INVOICES, count, MAX_INVOICES)
+        .link(Addresses.OPEN_INVOICES, count == 0 ? "is-closed" : "is-notice");
   }
 
   private Html problem(Message label, int count, String list) {

@@ -66,7 +66,7 @@ public record LocalizedHtml(PageContext context) {
 
   /** The titles that say more on a page than in an export, whose columns programs find by name. */
   private static final Map<Message, Message> ON_PAGES =
-      Map.of(Message.NET_SALES, Message.NET_SALES_WITH_TAX, Message.NET, Message.NET_WITHOUT_TAX);
+      Map.of(Message.REVENUE, Message.REVENUE_WITH_TAX, Message.NET, Message.NET_WITHOUT_TAX);
 
   /** The id of a page's filter form. */
   public static final String FILTER = "filter";

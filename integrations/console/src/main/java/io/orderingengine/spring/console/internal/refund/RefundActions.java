@@ -46,7 +46,7 @@ public record RefundActions(OrderingEngine engine) {
             warning(form),
             form.html().hint(Message.REFUND_HINT));
     Function<Orders, Outcome<Refund>> command =
-        orders -> orders.refund(order.id(), amount(form), context.keyOrNew());
+        orders -> orders.refundGoodwill(order.id(), amount(form), context.keyOrNew());
     return reviewed(confirmation(form, inputs, command), form, command, Optional::empty)
         .offeredIf(OrderStates.offersRefund(order), context.translate(Message.NOTHING_TO_REFUND));
   }

@@ -31,8 +31,8 @@ public record JournalExport(OrderingEngine engine, ReportPeriod period, PageCont
           new Column(Message.JOURNAL_TOP_UPS, JournalLine::topUps),
           new Column(Message.BALANCE_REPORT, JournalLine::balances),
           new Column(Message.JOURNAL_HELD, JournalLine::heldByOrders),
-          new Column(Message.NET_SALES, JournalLine::netSales),
-          new Column(Message.NET_SALES_TAX, JournalLine::tax));
+          new Column(Message.REVENUE, JournalLine::revenue),
+          new Column(Message.REVENUE_TAX, JournalLine::tax));
 
   private record Column(Message title, Function<JournalLine, @Nullable Object> cell) {}
 

@@ -2,9 +2,7 @@ package io.orderingengine.spring.console.internal.report;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryType;
-import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.RecordedPaymentEvent;
 import io.orderingengine.payment.Transfer;
@@ -13,13 +11,9 @@ import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.value.Money;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageContext context) {
   public static final String FILE = "payments.csv";
 
-  private static final int BATCH_SIZE = 500;
   private static final List<Message> COLUMNS =
       List.of(
           Message.ORDER,
@@ -48,35 +41,10 @@ public record PaymentExport(OrderingEngine engine, ReportPeriod period, PageCont
 
   /** Returns the rows of the newest order first. */
   private Stream<List<@Nullable Object>> ofPeriod() {
-    List<OrderId> ids =
-        new ArrayList<>(
-            engine
-                .reports()
-                .ordersWithPaymentEvents(period.first(), period.last(), context.zone()));
-    Collections.reverse(ids);
-    return IntStream.iterate(0, from -> from < ids.size(), from -> from + BATCH_SIZE)
-        .mapToObj(from -> ids.subList(from, Math.min(from + BATCH_SIZE, ids.size())))
-        .flatMap(batch -> rows(batch).stream());
-  }
-
-  private List<List<@Nullable Object>> rows(List<OrderId> ids) {
-    Map<OrderId, List<RecordedPaymentEvent>> events = engine.reports().paymentEvents(ids);
-    List<OrderId> moved =
-        ids.stream()
-            .filter(id -> events.getOrDefault(id, List.of()).stream().anyMatch(this::isInPeriod))
-            .toList();
-    List<List<@Nullable Object>> rows = new ArrayList<>();
-    for (OrderDetails details : engine.orders().details(moved).values()) {
-      events.getOrDefault(details.order().id(), List.of()).stream()
-          .filter(this::isInPeriod)
-          .forEach(event -> rows.add(row(details.order(), event)));
-    }
-    return rows;
-  }
-
-  private boolean isInPeriod(RecordedPaymentEvent event) {
-    LocalDate day = LocalDate.ofInstant(event.recordedAt(), context.zone());
-    return !day.isBefore(period.first()) && !day.isAfter(period.last());
+    return engine
+        .reports()
+        .paymentEvents(period.first(), period.last(), context.zone())
+        .flatMap(each -> each.events().stream().map(event -> row(each.order(), event)));
   }
 
   private List<@Nullable Object> row(Order order, RecordedPaymentEvent recorded) {

@@ -62,7 +62,7 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
         DashboardTile.of(context, Message.REFUNDS, totals.refunds().total()),
         DashboardTile.of(context, Message.CHARGEBACKS_AND_CORRECTIONS, totals.chargebacks()),
         DashboardTile.of(context, Message.RECOVERED, totals.recovered().total()),
-        DashboardTile.of(context, Message.NET_SALES_WITH_TAX, totals.net().total()));
+        DashboardTile.of(context, Message.REVENUE_WITH_TAX, totals.revenue().total()));
   }
 
   @Override

@@ -16,7 +16,7 @@ enum TotalsColumn {
   REFUNDS(Message.REFUNDS, Totals::refunds),
   CHARGEBACKS(Message.CHARGEBACKS_AND_CORRECTIONS, Totals::chargebacks),
   RECOVERED(Message.RECOVERED, Totals::recovered),
-  NET(Message.NET_SALES, Totals::net);
+  REVENUE(Message.REVENUE, Totals::revenue);
 
   final Message title;
 

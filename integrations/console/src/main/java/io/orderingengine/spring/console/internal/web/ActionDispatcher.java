@@ -2,7 +2,6 @@ package io.orderingengine.spring.console.internal.web;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.spring.console.internal.action.ActionLog;
-import io.orderingengine.spring.console.internal.action.FormCodes;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.SingleAction;
 import io.orderingengine.spring.console.internal.catalog.CatalogActions;
@@ -162,7 +161,7 @@ final class ActionDispatcher implements FormPage {
   }
 
   private FormPage action(PageContext context) {
-    String code = FormCodes.action(context.parameter("do"));
+    String code = context.parameter("do");
     if (code.equals("sale") || code.equals("on-sale")) {
       code = CatalogActions.isOn(context) ? "on-sale" : "sale";
     }

@@ -1,49 +1,34 @@
-package io.orderingengine.internal.report;
+package io.orderingengine.internal.order.history;
 
-import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.internal.order.model.AmountsByRate;
 import io.orderingengine.internal.order.model.NoteAmounts;
-import io.orderingengine.order.OrderTax;
+import io.orderingengine.internal.order.model.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
-import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.Money;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** Derives what one order adds to the tax report, and when. */
-final class OrderTaxes {
-  static final OrderParts PARTS = OrderParts.TAX.and(OrderPart.REFUND_PARTS);
+public final class OrderTaxes {
+  public static final OrderParts PARTS = OrderParts.TAX.and(OrderPart.REFUND_PARTS);
 
   private OrderTaxes() {}
 
   /** Receives what the history entry with this index adds to the report at this time. */
-  interface Listener {
+  public interface Listener {
     void accept(int index, Instant time, TaxColumns change);
   }
 
-  /** Returns the tax in the orders' revenue, over all days, by order id. May omit zeros. */
-  static Map<Long, Money> ofOrders(RowIds ids, StoreQueries queries) {
-    Map<Long, Money> taxes = new HashMap<>();
-    for (MoneyWalk walk : read(ids, queries)) {
-      for (TaxTotals rate : afterSale(walk, (time, change) -> {}).rows()) {
-        taxes.merge(walk.order().id(), rate.tax(), Money::plus);
-      }
-    }
-    return taxes;
-  }
-
-  static List<MoneyWalk> read(RowIds ids, StoreQueries queries) {
+  public static List<MoneyWalk> read(RowIds ids, StoreQueries queries) {
     return MoneyWalk.read(ids, PARTS, queries);
   }
 
@@ -53,7 +38,7 @@ final class OrderTaxes {
    * @return the order's columns over all days
    */
   @CanIgnoreReturnValue
-  static TaxColumns afterSale(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
+  public static TaxColumns afterSale(MoneyWalk walk, BiConsumer<Instant, TaxColumns> changes) {
     return walk.derive(
         () ->
             follow(
@@ -63,13 +48,13 @@ final class OrderTaxes {
   }
 
   /** Reports each change, including the sale. */
-  static void allChanges(MoneyWalk walk, Listener changes) {
+  public static void allChanges(MoneyWalk walk, Listener changes) {
     var unused = follow(walk, changes, changes);
   }
 
   private static TaxColumns follow(MoneyWalk walk, Listener summedByStore, Listener changes) {
     StoredOrder order = walk.order();
-    OrderTax tax = walk.notes().taxWithReductions();
+    OrderTax tax = walk.notes().tax();
     var price =
         new Price(
             tax == null ? AmountsByRate.NONE : AmountsByRate.of(tax.order().rates()),
@@ -119,7 +104,7 @@ final class OrderTaxes {
       Money sales = totals.sales().total();
       TaxColumns.Column sold = first(sales, sales);
       TaxColumns.Column unrefunded = first(sales.minus(totals.refunds().total()), sales);
-      TaxColumns.Column earned = first(totals.net().total(), sales);
+      TaxColumns.Column earned = first(totals.revenue().total(), sales);
       return new TaxColumns(sold, sold.minus(unrefunded), unrefunded.minus(earned));
     }
 

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.report;
+package io.orderingengine.internal.order.history;
 
 import io.orderingengine.internal.order.mapper.TaxRows;
 import io.orderingengine.internal.order.model.AmountsByRate;
@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The three columns of the tax report, for an order, a day or a period. Immutable. */
-record TaxColumns(Column sales, Column refunds, Column losses) {
+public record TaxColumns(Column sales, Column refunds, Column losses) {
   private static final Column EMPTY = new Column(Money.ZERO, AmountsByRate.NONE);
 
-  static final TaxColumns ZERO = ofSales(Money.ZERO, AmountsByRate.NONE);
+  public static final TaxColumns ZERO = ofSales(Money.ZERO, AmountsByRate.NONE);
 
   /** An amount of the totals, and the part of it that has rates. */
-  record Column(Money total, AmountsByRate rated) {
+  public record Column(Money total, AmountsByRate rated) {
     Column plus(Column other) {
       return new Column(total.plus(other.total), rated.plus(other.rated));
     }
@@ -36,11 +36,11 @@ record TaxColumns(Column sales, Column refunds, Column losses) {
     }
   }
 
-  static TaxColumns ofSales(Money total, AmountsByRate rated) {
+  public static TaxColumns ofSales(Money total, AmountsByRate rated) {
     return new TaxColumns(new Column(total, rated), EMPTY, EMPTY);
   }
 
-  static TaxColumns of(TaxSums sums) {
+  public static TaxColumns of(TaxSums sums) {
     Money gross = Money.of(sums.gross());
     Long rate = sums.percentMicros();
     return ofSales(
@@ -51,27 +51,27 @@ record TaxColumns(Column sales, Column refunds, Column losses) {
                 List.of(TaxedAmount.ofGross(TaxRows.percent(rate), gross, Money.of(sums.tax())))));
   }
 
-  TaxColumns plus(TaxColumns other) {
+  public TaxColumns plus(TaxColumns other) {
     return new TaxColumns(
         sales.plus(other.sales), refunds.plus(other.refunds), losses.plus(other.losses));
   }
 
-  TaxColumns minus(TaxColumns other) {
+  public TaxColumns minus(TaxColumns other) {
     return new TaxColumns(
         sales.minus(other.sales), refunds.minus(other.refunds), losses.minus(other.losses));
   }
 
-  Money netSales() {
+  public Money revenue() {
     return sales.total.minus(refunds.total).minus(losses.total);
   }
 
-  Money tax() {
+  public Money tax() {
     return sales.minus(refunds).minus(losses).rated.list().stream()
         .map(TaxedAmount::tax)
         .reduce(Money.ZERO, Money::plus);
   }
 
-  List<TaxTotals> rows() {
+  public List<TaxTotals> rows() {
     Stream<TaxTotals> rated =
         sales.rated.plus(refunds.rated).plus(losses.rated).list().stream()
             .map(each -> row(each.percent()));

@@ -1,34 +1,21 @@
-package io.orderingengine.internal.report;
+package io.orderingengine.internal.order.history;
 
-import io.orderingengine.internal.order.history.MoneyWalk;
-import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.OrderFacts;
 import io.orderingengine.report.Charges;
-import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.support.CanIgnoreReturnValue;
 import io.orderingengine.value.Money;
 import java.time.Instant;
-import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 
 /**
  * Derives what one order adds to the report of charges, and when. The difference between its
  * revenue and the price of what the customer still has is unallocated. That includes refunded fees
  * and reductions, as in the store's sums, so their rows are not read.
  */
-final class OrderCharges {
+public final class OrderCharges {
   private OrderCharges() {}
-
-  /** Returns the charges of each order that exists, over all days, by order id. */
-  static Map<Long, Charges> ofOrders(RowIds ids, StoreQueries queries) {
-    return MoneyWalk.read(ids, OrderParts.NONE, queries).stream()
-        .collect(
-            Collectors.toMap(
-                walk -> walk.order().id(), walk -> afterSale(walk, (time, change) -> {})));
-  }
 
   /**
    * Reports each change with its time, except what {@link StoreQueries#chargeSums} counts.
@@ -36,7 +23,7 @@ final class OrderCharges {
    * @return the order's charges over all days
    */
   @CanIgnoreReturnValue
-  static Charges afterSale(MoneyWalk walk, BiConsumer<Instant, Charges> changes) {
+  public static Charges afterSale(MoneyWalk walk, BiConsumer<Instant, Charges> changes) {
     return walk.derive(() -> follow(walk, changes));
   }
 
@@ -55,7 +42,7 @@ final class OrderCharges {
                     : charges(-note.charges(), 0, -note.itemized()));
       }
       Charges before = step.pays() ? total.plus(sale) : total;
-      Charges revenue = charges(0, 0, step.totals().net().total().amount());
+      Charges revenue = charges(0, 0, step.totals().revenue().total().amount());
       total = minus(step.totals().orders() == 0 ? Charges.ZERO : withoutRevenue, revenue);
       changes.accept(step.time(), minus(total, before));
     }

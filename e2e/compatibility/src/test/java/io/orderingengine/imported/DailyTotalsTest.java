@@ -1,4 +1,4 @@
-package io.orderingengine.jdbi.shopimport;
+package io.orderingengine.imported;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

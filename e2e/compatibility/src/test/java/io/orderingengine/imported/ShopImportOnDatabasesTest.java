@@ -1,10 +1,11 @@
-package io.orderingengine.jdbi.shopimport;
+package io.orderingengine.imported;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.TestMaintenance;
+import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
@@ -84,7 +85,8 @@ class ShopImportOnDatabasesTest {
       """;
 
   private static final Path BROKEN_SHOP =
-      Path.of("..", "integrations", "shop-import", "src", "test", "resources", "broken-shop.sql");
+      Path.of(
+          "../..", "integrations", "shop-import", "src", "test", "resources", "broken-shop.sql");
 
   static void run(DatabaseKind kind, DataSource database, String script) {
     boolean isInnoDb = kind == DatabaseKind.MARIADB || kind.isMySql();
@@ -125,7 +127,7 @@ class ShopImportOnDatabasesTest {
     try (OrderingEngine engine =
         OrderingEngine.builder().manualMaintenance().store(store).build()) {
       assertThat(TestMaintenance.expireOrders(engine)).isZero();
-      assertThat(engine.reports().unpaidInvoices(PageRequest.oldestFirst(9)).items())
+      assertThat(TestReads.openInvoices(engine, PageRequest.oldestFirst(9)).items())
           .map(order -> order.id().value() + " " + order.state() + " " + order.toPay().amount())
           .containsExactly("63 SHIPPED_UNPAID 300");
       PaymentEvent transfer = PaymentEvent.received("transfer", Money.of(300));

@@ -1,0 +1,63 @@
+package io.orderingengine.jackson.internal;
+
+import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.Exchange;
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderLine;
+import io.orderingengine.order.OrderReason;
+import io.orderingengine.order.OrderStatus;
+import io.orderingengine.order.Shipment;
+import io.orderingengine.order.TaxBreakdown;
+import io.orderingengine.value.Money;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON of {@link OrderDetails}, whose lines can lack their remaining quantity. */
+public record StoredDetails(
+    Order order,
+    List<OrderLine> lines,
+    Map<String, String> metadata,
+    List<Shipment> shipments,
+    List<Exchange> exchanges,
+    @Nullable TaxBreakdown tax,
+    List<CreditNote> creditNotes,
+    Money refundableFee,
+    @Nullable OrderId successor,
+    List<OrderReason> reasons) {
+
+  /** Returns the details, with the missing quantities taken from the order. */
+  public OrderDetails toDetails() {
+    return new OrderDetails(
+        order,
+        lines.stream().map(this::completed).toList(),
+        metadata,
+        shipments,
+        exchanges,
+        tax,
+        creditNotes,
+        refundableFee,
+        successor,
+        reasons);
+  }
+
+  private OrderLine completed(OrderLine line) {
+    if (line.remainingQuantity() > 0 || order.status() == OrderStatus.CANCELLED) {
+      return line;
+    }
+    return new OrderLine(
+        line.itemId(),
+        line.optionId(),
+        line.name(),
+        line.quantity(),
+        order.items().stream()
+            .filter(item -> item.id() == line.itemId())
+            .mapToLong(item -> item.quantity() - item.refunded())
+            .sum(),
+        line.unitPrice(),
+        line.taxPercent(),
+        line.refundable());
+  }
+}
