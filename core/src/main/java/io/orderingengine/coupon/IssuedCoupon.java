@@ -29,7 +29,7 @@ public record IssuedCoupon(
     Instant createdAt,
     @Nullable String name,
     CouponTerms terms) {
-  private static final CouponTerms UNKNOWN = new CouponTerms(Money.ZERO, 0, null, Money.ZERO);
+  private static final CouponTerms UNKNOWN = new CouponTerms(Money.ZERO, 0, null, Money.ZERO, null);
 
   /**
    * Creates an issued coupon. If {@code terms} is null, as it can be in stored JSON, the discount

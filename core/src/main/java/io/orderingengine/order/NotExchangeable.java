@@ -27,7 +27,7 @@ public record NotExchangeable(OrderId orderId, OrderState state) implements Reje
 
   private String remedy() {
     if (state == OrderState.AWAITING_PAYMENT) {
-      return "call acceptUnpaid first if it has units left, or cancel it and order again";
+      return "call dropEdit if an edit is pending, acceptUnpaid if it has units left, or cancel it and order again";
     }
     return state == OrderState.CANCELLED || state == OrderState.EXPIRED
         ? "place a new order"

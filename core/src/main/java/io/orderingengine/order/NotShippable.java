@@ -3,7 +3,8 @@ package io.orderingengine.order;
 import io.orderingengine.value.Rejection;
 
 /**
- * The order is unpaid or cancelled, its payment was reversed, or it has no units left to ship.
+ * The order or its edit is unpaid, it is cancelled, its payment was reversed, or it has no units
+ * left to ship.
  *
  * @param orderId the order
  * @param status the order's status
@@ -30,7 +31,7 @@ public record NotShippable(OrderId orderId, OrderStatus status) implements Rejec
           + " or count them with setStockOnHand if they were sold again";
     }
     return status == OrderStatus.PLACED
-        ? "is unpaid, or has nothing left to ship; to ship before payment, call acceptUnpaid"
+        ? "is unpaid, or has nothing left to ship; to ship before payment, call acceptUnpaid, or dropEdit if an edit is pending"
         : "has nothing left to ship, or its payment was reversed; record a parcel that has left"
             + " with NewShipment.alreadyLeft(), or with adjustStock if its units were refunded";
   }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param balanceChange the change of the money that the order holds from the user's balance:
  *     positive for a payment, negative for a refund
  * @param providerChange the change of the money that the order holds from providers. A refund
- *     counts as soon as it is owed, and an overpayment does not count
+ *     counts as soon as it is owed, and an overpayment does not count. Money for a pending edit
+ *     counts once the edit applies
  * @param units the units that were ordered, shipped, refunded or cancelled, or 0. Before schema
  *     version 7, refunds did not store their units; an order with several such refunds shows 0
  * @param paymentId the provider's id of the payment, or null

@@ -49,12 +49,16 @@ public record EventRow(
           EventType.ORDER_ACCEPTED,
           EventType.ORDER_PAID,
           EventType.ORDER_REOPENED,
+          EventType.ORDER_EDITED,
           EventType.ORDER_SHIPPED,
           EventType.ORDER_REFUNDED,
           EventType.ORDER_CANCELLED,
           EventType.ORDER_EXPIRED);
   private static final Set<EventType> WITH_AMOUNT_DUE =
-      EnumSet.of(EventType.ORDER_MONEY_CHANGED, EventType.ORDER_DEADLINE_CHANGED);
+      EnumSet.of(
+          EventType.ORDER_MONEY_CHANGED,
+          EventType.ORDER_DEADLINE_CHANGED,
+          EventType.ORDER_EDIT_PENDING);
   private static final Set<EventType> WITH_UNITS =
       EnumSet.of(
           EventType.OPTION_ADDED,

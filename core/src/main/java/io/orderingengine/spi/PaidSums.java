@@ -1,7 +1,9 @@
 package io.orderingengine.spi;
 
 /**
- * Sums over the orders whose {@code payment.paid_at} is in one interval.
+ * Sums over the orders whose {@code payment.paid_at} is in one interval. Leave out the edits that
+ * have a {@code sale_amount}: subtract it, their {@code balance_amount} and their {@code
+ * fee_amount} from their order's figures, as of one moment.
  *
  * @param interval the index of the interval
  * @param orders the number of orders

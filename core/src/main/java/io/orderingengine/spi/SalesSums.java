@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * The sums of the orders whose payment's {@code paid_at} is in a period, as they were ordered; see
- * {@link StoreQueries#salesSums}. A null counts as zero.
+ * {@link StoreQueries#salesSums}. A null counts as zero. Leave out the items with an {@code
+ * edit_number}, and subtract the {@code added_amount} and {@code fee_amount} of applied edits.
  *
  * @param options the sums of the items; an option may come in several parts
  * @param price the sum of {@code payment_amount}

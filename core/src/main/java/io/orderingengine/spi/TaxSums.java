@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param interval the index of the interval
  * @param percentMicros the rate, or null for the orders without such rows
- * @param gross the sum of {@code gross_amount}; without a rate, of {@code payment_amount -
- *     deducted_amount}
+ * @param gross the sum of {@code gross_amount}; without a rate, of {@link PaidSums#paid}
  * @param tax the sum of {@code tax_amount}, or 0 without a rate
  * @param deductedOrderId null, unless these are the amounts of one order with rates and a {@code
  *     deducted_amount}. Such an order is not added to others, because the engine must correct it

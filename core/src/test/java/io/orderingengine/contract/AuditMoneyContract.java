@@ -18,6 +18,8 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that the audit detects a wrong amount in an order. Each test audits a copy of the store in
@@ -161,5 +163,23 @@ public abstract class AuditMoneyContract extends StoreContract {
 
     assertThat(driftsAfterIncrementing(Table.REFUNDS, released, "released_amount"))
         .contains(drift("settled amount released by refund", released, 14, 13));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "order, edit_count, number of edits of order",
+    "order, edit_amount, difference of the pending edit of order",
+    "order, stacked_coupons, number of stacked coupons of order",
+    "order_edit, fee_amount, added amount of edit",
+    "order_edit, removed_amount, difference of the pending edit of order",
+    "stacked_coupon, discount_amount, discount of stacked coupon"
+  })
+  void detectsWrongFigureOfAnEditOrAStack(String name, String column, String subject) {
+    long order = editOrderWithTwoCoupons().value();
+    Table<? extends Row> table =
+        Table.WITH_ID.stream().filter(each -> each.name().equals(name)).findAny().orElseThrow();
+    long id = table == Table.ORDERS ? order : store.queries().chunk(table, 0, 1).get(0).id();
+
+    assertThat(driftsAfterIncrementing(table, id, column)).map(Drift::subject).contains(subject);
   }
 }

@@ -192,6 +192,38 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class Edits extends EditsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class EditHistories extends EditHistoriesContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class StackedCoupons extends StackedCouponsContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
+  class StackedCouponModel extends StackedCouponModelContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class SalesByProduct extends SalesByProductContract {
     @Override
     protected StoreFixture newFixture() {

@@ -286,6 +286,7 @@ public abstract class CommitContract extends StoreContract {
     replaceOrder(ada);
     placeWithTwoRates(ada);
     refundFeeAndReduce(ada);
+    var unused = editOrderWithTwoCoupons();
     engine.catalog().adjustIncoming(option, 1, "incoming").orElseThrow();
     insertPendingRefund(order);
     delayEvents();

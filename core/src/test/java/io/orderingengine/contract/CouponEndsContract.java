@@ -163,7 +163,7 @@ public abstract class CouponEndsContract extends StoreContract {
     var row =
         new CouponRow(
             id, 5, 9, 9, tenDays, null, day(10), null, START, START, null, 0, null, 0, day(10),
-            null);
+            null, null);
     store.commit(Changes.builder().insert(Table.COUPONS, row).build());
     engine.coupons().changeEnd(CouponId.of(id), day(200)).orElseThrow();
     assertExpires(issue(CouponId.of(id)), 200);

@@ -110,7 +110,7 @@ public abstract class CouponTermsContract extends StoreContract {
     assertThat(created.name()).isEqualTo("겨울 sale");
     assertThat(created.usableUntil()).isEqualTo(end);
     assertThat(created.terms())
-        .isEqualTo(new CouponTerms(Money.ZERO, 20, Money.of(10_000), Money.of(30_000)));
+        .isEqualTo(new CouponTerms(Money.ZERO, 20, Money.of(10_000), Money.of(30_000), null));
     assertThat(created.terms().discountOn(Money.of(40_000))).isEqualTo(Money.of(8_000));
     assertThat(created.terms().discountOn(Money.of(29_999))).isEqualTo(Money.ZERO);
   }

@@ -61,7 +61,7 @@ public abstract class CouponsContract extends StoreContract {
                 START,
                 START,
                 null,
-                new CouponTerms(Money.of(500), 0, null, Money.ZERO),
+                new CouponTerms(Money.of(500), 0, null, Money.ZERO, null),
                 null));
     assertRejected(
         () -> engine.coupons().create(launch),
@@ -96,7 +96,7 @@ public abstract class CouponsContract extends StoreContract {
                 START.plus(NewCoupon.DEFAULT_VALIDITY),
                 START,
                 null,
-                new CouponTerms(Money.of(500), 0, null, Money.ZERO)));
+                new CouponTerms(Money.of(500), 0, null, Money.ZERO, null)));
     reopen();
     assertRejected(() -> engine.coupons().issue(coupon, user), new CouponAlreadyIssued(first));
     assertThat(engine.coupons().findIssued(first.id())).contains(first);

@@ -58,6 +58,7 @@ public abstract class GuardsContract extends StoreContract {
     engine.orders().withReason("known").acceptUnpaid(order).orElseThrow();
     engine.orders().ship(order, NewShipment.ofRest(), "parcel").orElseThrow();
     insertPendingRefund(order);
+    var unused = editOrderWithTwoCoupons();
     delayEvents();
   }
 
@@ -153,20 +154,22 @@ public abstract class GuardsContract extends StoreContract {
 
   /**
    * Adjusts an order row so that its discount and payment amount still add up to its total, as the
-   * database constraints require. If one of the two columns has changed, the other is adjusted. Any
-   * other row is returned unchanged.
+   * database constraints require. Any other row is returned unchanged.
    */
   private static <R extends Row> R withConsistentAmounts(MutableColumn<R> changed, R row) {
-    List<String> amounts = List.of("discount_amount", "payment_amount");
-    if (!(row instanceof OrderRow order) || !amounts.contains(changed.column().name())) {
+    if (!(row instanceof OrderRow order)) {
       return row;
     }
+    boolean isPayment = changed.column().name().equals("payment_amount");
     MutableColumn<R> other =
         MutableColumn.of(changed.table()).stream()
-            .filter(each -> amounts.contains(each.column().name()) && !each.equals(changed))
+            .filter(
+                each ->
+                    each.column().name().equals(isPayment ? "discount_amount" : "payment_amount"))
             .findFirst()
             .orElseThrow();
-    return other.with(row, order.totalAmount() - (long) changed.get(row));
+    return other.with(
+        row, order.totalAmount() - (isPayment ? order.paymentAmount() : order.discountAmount()));
   }
 
   /** Asserts that the column keeps the latest time, regardless of the order of the writes. */

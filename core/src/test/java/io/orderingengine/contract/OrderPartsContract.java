@@ -80,7 +80,7 @@ public abstract class OrderPartsContract extends StoreContract {
       each.payments().writeOff(invoice).orElseThrow();
       each.orders().voidShipment(invoice, parcel).orElseThrow();
     }
-    return List.of(replaced, sold, invoice);
+    return List.of(replaced, sold, invoice, editOrderWithTwoCoupons());
   }
 
   @Test

@@ -215,7 +215,7 @@ public abstract class QuotesContract extends AbstractInvoiceContract {
   private static Checkout replacingRecentOrder(Random random, Checkout cart, List<Order> placed) {
     Order old = placed.get(Math.max(0, placed.size() - 1 - random.nextInt(3)));
     Checkout own = random.nextInt(8) == 0 ? cart : cart.user(old.userId());
-    return random.nextBoolean() ? own.replacing(old.id()) : own.replacingEvenIfPaid(old.id());
+    return own.replacing(old.id());
   }
 
   private static void assertSame(Quote quote, Order order) {

@@ -27,6 +27,8 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.KeyReused;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -388,5 +390,16 @@ public abstract class RefundPartsContract extends AbstractLedgerContract {
     ConcurrentCallers.run(6, i -> engine.orders().grantRefund(order, DELIVERY, "caller " + i));
 
     assertThat(balance(ada)).isEqualTo(3_000);
+  }
+
+  @Test
+  void accountAndReportBothCountARefundedFeeAsUnallocated() {
+    order = engine.orders().checkout(cart(ada, mug, 1).addFee(Money.of(590))).orElseThrow().id();
+    engine.orders().grantRefund(order, NewRefund.empty().remainingFee(), "fee").orElseThrow();
+
+    LocalDate day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+    assertThat(engine.orders().account(order).orElseThrow().unallocated())
+        .isEqualTo(engine.reports().charges(day, day, ZoneOffset.UTC).get(day).unallocated())
+        .isEqualTo(Money.of(590));
   }
 }

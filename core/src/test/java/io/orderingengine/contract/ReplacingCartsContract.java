@@ -124,7 +124,6 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
 
   private void assertNotReplaceable(OrderState state) {
     assertRefused(withMug().replacing(order), new NotReplaceable(order, state));
-    assertRefused(withMug().replacingEvenIfPaid(order), new NotReplaceable(order, state));
   }
 
   @Test
@@ -237,23 +236,6 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
     assertThat(isUsable(own)).isTrue();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"balance", "waiver", "during the call"})
-  void codeOfAPaidOrderStaysWithItsCustomer(String payment) {
-    switch (payment) {
-      case "balance" -> payFromBalance();
-      case "waiver" -> engine.orders().waive(order, "k").orElseThrow();
-      default -> {}
-    }
-    Runnable race = current().status() == OrderStatus.PAID ? () -> {} : this::payFromBalance;
-    try (OrderingEngine slow = overtakenBy(race)) {
-      order = slow.orders().place(withMug().replacingEvenIfPaid(order)).orElseThrow().id();
-    }
-
-    assertThat(isUsable(cancel().issuedCouponId())).isTrue();
-    assertThat(codesLeft()).isZero();
-  }
-
   @Test
   void codeThatWasIssuedDuringTheCallStaysWithItsCustomer() {
     Runnable race =
@@ -328,21 +310,10 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   }
 
   @Test
-  @Tag("storage")
-  void onlyTheExplicitFormReplacesAnOrderThatTheBalanceHasPaid() {
+  void orderThatTheBalanceHasPaidStays() {
     payFromBalance();
-    assertRefused(
-        withMug().replacing(order), new NotReplaceable(order, OrderState.AWAITING_SHIPMENT));
-    Checkout cheaper = cart(ada, mug, 5).claimCoupon(code).replacingEvenIfPaid(order);
-    assertThat(engine.orders().quote(cheaper).problems()).isEmpty();
 
-    Order next = engine.orders().checkout(cheaper).orElseThrow();
-
-    assertThat(next.status()).isEqualTo(OrderStatus.PAID);
-    assertThat(engine.orders().history(next.id()).get(0).replaces()).contains(order);
-    assertThat(balance(ada)).isEqualTo(500);
-    assertThat(stock(pot)).isOne();
-    assertThat(totals().revenue().total()).isEqualTo(Money.of(2_400));
+    assertNotReplaceable(OrderState.AWAITING_SHIPMENT);
   }
 
   @Test
@@ -360,8 +331,6 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
     assertThat(balance(ada)).isEqualTo(300);
     assertRefused(
         withMug().replacing(order), new NotReplaceable(order, OrderState.AWAITING_SHIPMENT));
-
-    order = place(withMug().replacingEvenIfPaid(order)).orElseThrow().id();
 
     assertThat(isUsable(cancel().issuedCouponId())).isTrue();
   }
@@ -483,7 +452,7 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
     UserId bob = user(0);
     assertRefused(withMug().replacingOrderOf(bob, order), new OrderNotFound(order));
     Checkout bobs = cart(bob, mug, 1).replacingOrderOf(ada, order);
-    assertRefused(bobs.replacingEvenIfPaid(order), new OrderNotFound(order));
+    assertRefused(bobs.replacing(order), new OrderNotFound(order));
 
     payFromBalance();
 
@@ -579,7 +548,7 @@ public abstract class ReplacingCartsContract extends AbstractInvoiceContract {
   @Tag("storage")
   void paymentThatArrivesDuringTheCallKeepsItsOrder() {
     try (OrderingEngine slow = overtakenBy(() -> received("c", 2_600))) {
-      assertThat(slow.orders().place(withMug().replacingEvenIfPaid(order), "k").rejection())
+      assertThat(slow.orders().place(withMug().replacing(order), "k").rejection())
           .contains(new NotReplaceable(order, OrderState.AWAITING_SHIPMENT));
     }
     assertThat(liveOrders()).containsExactly(order);

@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import static io.orderingengine.contract.support.TestKeys.newKey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.Delivery;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.OrderingStore;
@@ -194,6 +196,19 @@ public abstract class StoreContract {
   /** Inserts a provider payment that was refused for the order, and its pending refund. */
   final void insertPendingRefund(OrderId order) {
     StoredPayments.refusedPayment(store, order, "wrong", 1, START);
+  }
+
+  /** Writes rows of stacked coupons, and of an edit that awaits its payment. */
+  final OrderId editOrderWithTwoCoupons() {
+    ProductOptionId mug = option(100, 5);
+    Checkout cart = cart(user(100), mug, 1);
+    for (int level = 1; level <= 2; level++) {
+      NewCoupon coupon = NewCoupon.percent(10, 5).stackLevel(level);
+      cart = cart.addClaimedCoupon(engine.coupons().create(coupon).orElseThrow().id());
+    }
+    OrderId order = engine.orders().checkout(cart).orElseThrow().id();
+    engine.orders().edit(order, NewEdit.empty().add(mug, 1), newKey()).orElseThrow();
+    return order;
   }
 
   /** Returns all rows of all tables that have an id column. */

@@ -290,7 +290,7 @@ class TableGrantsTest {
       execute(
           clerk.owner,
           "DROP TABLE ordering_incoming_stock",
-          "DELETE FROM " + VERSIONS + " WHERE version <= -15");
+          "DELETE FROM " + VERSIONS + " WHERE ABS(version) >= 15");
       assertThatThrownBy(clerk::start)
           .isInstanceOf(SchemaException.class)
           .hasMessageContainingAll("have version 14", "migrate()");

@@ -52,7 +52,7 @@ class TableNameClashTest {
     }
 
     // An interrupted upgrade leaves tables whose version is not recorded.
-    execute(database, "DELETE FROM ordering_schema_version WHERE version <= -11");
+    execute(database, "DELETE FROM ordering_schema_version WHERE ABS(version) >= 11");
     Schema.in(database).migrate();
     assertThat(query(database, "SELECT version FROM ordering_schema_version"))
         .contains("-11", "-12");

@@ -48,7 +48,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(value = 3, jvmArgsPrepend = "-Xmn128m")
 @Warmup(iterations = 60, time = 1)
-@Measurement(iterations = 40, time = 1)
+@Measurement(iterations = 42, time = 1)
 @Threads(128)
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
@@ -63,10 +63,11 @@ public class PromotionBenchmark {
     TEN_PRODUCTS,
     THOUSAND_PRODUCTS,
     PURCHASE_LIMIT,
-    TAX
+    TAX,
+    TWO_CODES
   }
 
-  private record Sale(Checkout cart, List<CouponId> codes, AtomicInteger orders) {}
+  private record Sale(Checkout cart, List<List<CouponId>> codes, AtomicInteger orders) {}
 
   /** The name of a {@link StoreKind}, in lower case. */
   @Param("postgresql")
@@ -89,17 +90,23 @@ public class PromotionBenchmark {
     NewCoupon code = NewCoupon.percent(10, ROWS.users());
     Checkout cart = Checkout.byVisitor().item(sku, 1);
     switch (promotion) {
-      case ORDINARY -> {}
+      case ORDINARY, TWO_CODES -> {}
       case TAX -> cart = cart.tax(TaxRates.percentAdded(19));
       case TEN_PRODUCTS -> code = code.forProducts(products(10));
       case THOUSAND_PRODUCTS -> code = code.forProducts(products(1_000));
       case PURCHASE_LIMIT -> engine.catalog().limitPerCustomer(List.of(sku), CODES).orElseThrow();
     }
-    List<CouponId> codes =
-        Collections.nCopies(CODES, code).stream()
-            .map(each -> engine.coupons().create(each).orElseThrow().id())
-            .toList();
+    List<NewCoupon> stack =
+        promotion == Promotion.TWO_CODES
+            ? List.of(code.stackLevel(1), code.stackLevel(2))
+            : List.of(code);
+    List<List<CouponId>> codes =
+        Collections.nCopies(CODES, stack).stream().map(this::create).toList();
     return new Sale(cart, codes, new AtomicInteger());
+  }
+
+  private List<CouponId> create(List<NewCoupon> coupons) {
+    return coupons.stream().map(each -> engine.coupons().create(each).orElseThrow().id()).toList();
   }
 
   private static List<ProductId> products(int count) {
@@ -115,6 +122,7 @@ public class PromotionBenchmark {
     public long thousandProducts;
     public long purchaseLimit;
     public long tax;
+    public long twoCodes;
 
     private int iterations;
     private Promotion promotion = Promotion.ORDINARY;
@@ -132,6 +140,7 @@ public class PromotionBenchmark {
         case THOUSAND_PRODUCTS -> thousandProducts++;
         case PURCHASE_LIMIT -> purchaseLimit++;
         case TAX -> tax++;
+        case TWO_CODES -> twoCodes++;
       }
     }
   }
@@ -140,10 +149,13 @@ public class PromotionBenchmark {
   public Order checkout(Caller caller) {
     Sale sale = Objects.requireNonNull(sales.get(caller.promotion));
     int number = sale.orders().getAndIncrement();
-    CouponId code = sale.codes().get(number / ROWS.users());
-    Checkout cart = sale.cart().user(UserId.of(ROWS.owner(number))).claimCoupon(code);
+    List<CouponId> codes = sale.codes().get(number / ROWS.users());
+    Checkout cart = sale.cart().user(UserId.of(ROWS.owner(number)));
+    for (CouponId code : codes) {
+      cart = cart.addClaimedCoupon(code);
+    }
     caller.count();
-    return engine.orders().checkout(cart, "code-" + code).orElseThrow();
+    return engine.orders().checkout(cart, "code-" + codes.get(0)).orElseThrow();
   }
 
   @TearDown

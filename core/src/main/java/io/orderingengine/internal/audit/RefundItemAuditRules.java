@@ -47,7 +47,7 @@ final class RefundItemAuditRules {
 
   static OrderParts parts(OrderRows rows) {
     boolean hasReturns = rows.items().stream().anyMatch(item -> item.refunded() > 0);
-    return hasReturns || rows.order().otherRefunds() != null
+    return hasReturns || rows.order().otherRefunds() != null || rows.order().editCount() != null
         ? OrderParts.CREDIT_NOTES
         : OrderParts.NONE;
   }

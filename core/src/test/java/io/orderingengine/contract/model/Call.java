@@ -352,13 +352,13 @@ sealed interface Call {
   record FindTax(Long user, long order) implements OnCheckout {}
 
   /** The order that a cart replaces. {@code owner} is null unless the cart names an owner. */
-  record Replacing(long order, boolean evenIfPaid, Long owner) {
-    static Replacing own(long order, boolean evenIfPaid) {
-      return new Replacing(order, evenIfPaid, null);
+  record Replacing(long order, Long owner) {
+    static Replacing own(long order) {
+      return new Replacing(order, null);
     }
 
     static Replacing orderOf(Long owner, long order) {
-      return new Replacing(order, false, owner);
+      return new Replacing(order, owner);
     }
   }
 

@@ -58,7 +58,7 @@ final class CheckoutSequenceGenerator {
     var order = new Call.Order(false, 1, List.of(line(1)), null, 0, null, null, 3, 0, null);
     long last = 1;
     for (long left = ReplacementRules.MAX_REPLACEMENTS - oneOf(0, 1); left > 0; left--) {
-      calls.add(new Call.Cart(order, null, Map.of()).with(Call.Replacing.own(last, false)));
+      calls.add(new Call.Cart(order, null, Map.of()).with(Call.Replacing.own(last)));
       last = Math.max(3, last + 1);
     }
     return last;
@@ -195,7 +195,7 @@ final class CheckoutSequenceGenerator {
     boolean namesOwner = oneIn(3);
     Call.Cart c = cart(namesOwner ? user() : owner);
     Call.Replacing old =
-        namesOwner ? Call.Replacing.orderOf(owner, order) : Call.Replacing.own(order, oneIn(3));
+        namesOwner ? Call.Replacing.orderOf(owner, order) : Call.Replacing.own(order);
     return c.with(old);
   }
 

@@ -40,7 +40,7 @@ record HoldSequenceGenerator(Random random) {
     List<String> holds = new ArrayList<>();
     IntStream.range(0, random.nextInt(3)).forEach(i -> holds.add(name()));
     Call.Cart cart = new Call.Cart(order, null, Map.of()).holding(holds);
-    return random.nextBoolean() ? cart : cart.with(Call.Replacing.own(replaced, true));
+    return random.nextBoolean() ? cart : cart.with(Call.Replacing.own(replaced));
   }
 
   private String name() {

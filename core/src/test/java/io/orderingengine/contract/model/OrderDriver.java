@@ -59,7 +59,7 @@ final class OrderDriver {
     if (c.owner() != null) {
       return cart.replacingOrderOf(UserId.of(numbers.id(Kind.USER, c.owner())), old);
     }
-    return c.evenIfPaid() ? cart.replacingEvenIfPaid(old) : cart.replacing(old);
+    return cart.replacing(old);
   }
 
   private TaxRates rates(Call.Rates r) {

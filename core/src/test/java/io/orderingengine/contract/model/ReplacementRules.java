@@ -80,9 +80,7 @@ record ReplacementRules(
         old.reference != null
             || old.payments.stream()
                 .anyMatch(payment -> payment.received > payment.corrected && !payment.isRefused);
-    return !hasProviderMoney
-        && !model.isShipped(old)
-        && (old.awaitsPayment() || (old.is("PAID") && cart.replacing().evenIfPaid()));
+    return !hasProviderMoney && !model.isShipped(old) && old.awaitsPayment();
   }
 
   private String orderOnce(Order old, Supplier<String> check, Supplier<String> place) {

@@ -436,6 +436,9 @@ final class StoreRowFormatter {
           ORDER_MONEY_CHANGED,
           ORDER_COUPON_RETURNED,
           ORDER_DEADLINE_CHANGED,
+          ORDER_EDIT_PENDING,
+          ORDER_EDITED,
+          ORDER_EDIT_DROPPED,
           ORDER_ACCEPTED ->
           Kind.ORDER;
     };

@@ -17,6 +17,7 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.OrderingEventHandler;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.ReturnedItem;
@@ -85,6 +86,15 @@ final class InputEqualityTest {
         NewRefund.empty().remainingFee(),
         NewRefund.empty().addReduction(MUG, FIVE),
         NewRefund.empty().item(ReturnedItem.toStock(MUG, 1)),
+        NewEdit.empty(),
+        NewEdit.empty().add(MUG, 1),
+        NewEdit.empty().remove(MUG, 1),
+        NewEdit.empty().expectDifference(FIVE),
+        NewEdit.empty().fromBalance(),
+        cart.coupon(IssuedCouponId.of(1)).addClaimedCoupon(CouponId.of(1)),
+        cart.coupon(IssuedCouponId.of(1)).addCoupon(IssuedCouponId.of(2)),
+        cart.claimCoupon(CouponId.of(1)).addClaimedCoupon(CouponId.of(2)),
+        coupon.stackLevel(1),
         Checkout.by(UserId.of(2)).item(MUG, 1),
         cart.item(MUG, 1),
         cart.coupon(IssuedCouponId.of(1)),
@@ -92,7 +102,6 @@ final class InputEqualityTest {
         cart.metadata("a", "b"),
         Checkout.by(UserId.of(1)).itemAtPrice(MUG, 1, FIVE),
         cart.replacing(OrderId.of(1)),
-        cart.replacingEvenIfPaid(OrderId.of(1)),
         cart.replacingOrderOf(UserId.of(2), OrderId.of(1)),
         cart.addDiscount(FIVE),
         cart.addDiscount(MUG, FIVE),

@@ -8,7 +8,6 @@ import javax.sql.DataSource;
 
 /** A SQL statement that the upgrade notes tell operators to run. */
 enum DocumentedRepair {
-  STOP_OLDER_VERSIONS("INSERT INTO ordering_schema_version"),
   CLOSED_MARKS("UPDATE ordering_order SET open_payments"),
   ALREADY_RETURNED("UPDATE ordering_refund SET returned_amount");
 

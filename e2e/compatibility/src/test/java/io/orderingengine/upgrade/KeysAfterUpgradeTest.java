@@ -16,6 +16,7 @@ import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
@@ -61,6 +62,8 @@ class KeysAfterUpgradeTest {
     assertThat(new KeyedCalls().apply(database))
         .as("calls that this version executed")
         .isNotEmpty();
+    TestSql.execute(
+        database, "DELETE FROM ordering_schema_version WHERE version = 17"); // as during an upgrade
     assertThat(Release.PREVIOUS.run(KeyedCalls.class, database))
         .as("calls executed again")
         .isEmpty();

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.statement.StatementException;
 
 /**
  * An earlier release whose jars are checked in. Only {@link #PREVIOUS} runs beside this version.
@@ -56,11 +58,20 @@ enum Release {
   @SuppressWarnings("unchecked") // the loader reloads the same class
   List<String> run(
       Class<? extends Function<DataSource, List<String>>> program, DataSource database) {
+    admit(database);
     return ((Function<DataSource, List<String>>) create(program)).apply(database);
   }
 
   /** Loads a test class together with this release's jars, and calls its public constructor. */
   Object create(Class<?> type, Object... arguments) {
+    if (arguments.length > 0 && arguments[0] instanceof DataSource database) {
+      admit(database);
+    }
+    return createUnadmitted(type, arguments);
+  }
+
+  /** Like {@link #create}, but leaves the schema versions as they are. */
+  Object createUnadmitted(Class<?> type, Object... arguments) {
     try {
       return ReleasedJarsClassLoader.of(this)
           .loadClass(type.getName())
@@ -68,6 +79,23 @@ enum Release {
           .newInstance(arguments);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(type.getSimpleName() + " did not start on " + this, e);
+    }
+  }
+
+  /**
+   * Lets an older release start on current tables, where it writes the rows that it could write
+   * during an earlier rolling upgrade.
+   */
+  private void admit(DataSource database) {
+    if (this != PREVIOUS) {
+      try {
+        Jdbi.create(database)
+            .useHandle(
+                handle ->
+                    handle.execute("DELETE FROM ordering_schema_version WHERE version >= 16"));
+      } catch (StatementException noTablesYet) {
+        // The release creates them.
+      }
     }
   }
 }

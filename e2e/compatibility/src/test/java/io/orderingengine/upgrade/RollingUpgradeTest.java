@@ -9,15 +9,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SchemaTestSupport;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.SampleShopData;
 import io.orderingengine.jdbi.fixture.TestSql;
+import io.orderingengine.order.NewEdit;
+import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
+import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.testing.SettableClock;
 import io.orderingengine.upgrade.FakeCardProvider.Webhook;
+import io.orderingengine.value.Money;
+import io.orderingengine.value.UpgradeNotFinished;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,18 +153,56 @@ class RollingUpgradeTest {
     assertAuditsAreClean();
   }
 
+  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  void newFeaturesWaitUntilThePreviousReleaseCannotStart(DatabaseKind kind) {
+    startOlder(kind);
+    OrderId order = OrderId.of(older.checkout("mug"));
+    var upgraded = new PaymentsApiShopDriver(database, clock);
+    started(upgraded);
+    Orders orders = upgraded.engine.orders();
+    NewEdit express = NewEdit.empty().addFee(Money.of(300));
+    assertThat(orders.edit(order, express, "k").rejection()).contains(new UpgradeNotFinished(17));
+    NewCoupon stackable = NewCoupon.percent(10, 1).stackLevel(1);
+    assertThat(upgraded.engine.coupons().create(stackable).rejection())
+        .contains(new UpgradeNotFinished(17));
+    assertThatThrownBy(
+            () ->
+                Release.VERSION_15.createUnadmitted(
+                    PaymentsApiShopDriver.class, database, clock, true))
+        .hasStackTraceContaining("use a newer library");
+    older.close();
+
+    Schema.in(database).finishUpgrade();
+    Schema.in(database).finishUpgrade();
+
+    assertThatThrownBy(() -> Release.PREVIOUS.start(database, clock))
+        .hasStackTraceContaining("use a newer library");
+    assertThat(orders.edit(order, express, "k").orElseThrow().hasPendingEdit()).isTrue();
+    assertThat(upgraded.engine.coupons().create(stackable).rejection()).isEmpty();
+  }
+
+  @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
+  void documentedStatementFinishesTheUpgrade(DatabaseKind kind) throws IOException {
+    startOlder(kind);
+    assertThat(older.checkout("mug")).isPositive();
+    Schema.in(database).migrate();
+    String page = Files.readString(Path.of("..", "..", "docs", "operations", "upgrades.md"));
+
+    TestSql.execute(
+        database, page.lines().filter(line -> line.startsWith("INSERT")).findAny().orElseThrow());
+
+    try (OrderingStore store = JdbiStore.of(database).build()) {
+      assertThat(store.queries().isUpgradeFinished(SchemaTestSupport.NEWEST)).isTrue();
+    }
+  }
+
   @OnEachDatabase(H2)
-  void documentedStatementStopsOnlyOlderReleases(DatabaseKind kind) throws IOException {
+  void previousReleaseCannotStartOnANewDatabase(DatabaseKind kind) {
     DataSource tables = kind.newDatabase();
     Schema.in(tables).migrate();
 
-    DocumentedRepair.STOP_OLDER_VERSIONS.run(tables);
-
-    assertThatThrownBy(() -> Release.VERSION_15.start(tables, clock))
+    assertThatThrownBy(() -> Release.PREVIOUS.start(tables, clock))
         .hasStackTraceContaining("use a newer library");
-    older = started(Release.PREVIOUS.start(tables, clock));
-    newer = started(new PaymentsApiShopDriver(tables, clock));
-    assertThat(older.checkout("mug")).isEqualTo(newer.checkout("mug"));
   }
 
   private void eventsAreDeliveredOnceAndInOrder(CardShopDriver first, CardShopDriver second) {

@@ -12,12 +12,15 @@ import io.orderingengine.contract.support.StoreInvariants;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.order.Edit;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.IncomingStockRow;
+import io.orderingengine.spi.OrderEditRow;
 import io.orderingengine.spi.OrderItemRow;
+import io.orderingengine.spi.OrderItemTaxRow;
 import io.orderingengine.spi.OrderReplacementRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
@@ -54,6 +57,7 @@ class AuditCorruptionTest {
       Set.of(Table.EVENTS, Table.EVENT_BUCKETS, Table.EVENT_DELAYS, Table.ORDER_REASONS);
 
   private static final String SETTING = "a setting, which no other row repeats";
+  private static final String UNSOLD = "no sum counts an edit that was not applied";
   private static final String NO_AMOUNT = "no amount depends on it";
 
   /** The columns that the audit does not check, each with the reason. */
@@ -64,6 +68,7 @@ class AuditCorruptionTest {
           entry("coupon.highest_discount", SETTING),
           entry("coupon.minimum_order", SETTING),
           entry("coupon.validity_micros", SETTING),
+          entry("coupon.stack_level", SETTING),
           entry("product_details.price", SETTING),
           entry("product_details.on_sale", SETTING),
           entry("product_details.per_customer", SETTING),
@@ -152,6 +157,37 @@ class AuditCorruptionTest {
               "order_tax.percent_micros",
               "a default rate is stored once, and a millionth of a percent gives the same tax",
               corruption -> ((OrderTaxRow) corruption.row()).isDefault()),
+          new Exemption(
+              "order_item_tax.percent_micros",
+              "an edit stores its rates once, and a millionth of a percent gives the same tax",
+              corruption ->
+                  requireNonNull(
+                              shop.queries()
+                                  .find(
+                                      Table.ORDER_ITEMS,
+                                      ((OrderItemTaxRow) corruption.row()).orderItemId()))
+                          .editNumber()
+                      != null),
+          new Exemption(
+              "order_item.checkout_tax",
+              UNSOLD,
+              corruption -> ((OrderItemRow) corruption.row()).unsold() != null),
+          new Exemption("order_edit.removed_amount", UNSOLD, AuditCorruptionTest::isDropped),
+          new Exemption(
+              "order_edit.fee_percent_micros",
+              "the rate is stored once, and a millionth of a percent gives the same tax",
+              corruption -> corruption.before() != null),
+          new Exemption(
+              "order_edit.fee_tax",
+              "an edit's rounding is not stored",
+              corruption -> corruption.before() != null),
+          new Exemption(
+              "order_edit.balance_amount",
+              "any part of the paid difference is possible",
+              corruption ->
+                  (Long) requireNonNull(corruption.after())
+                      <= Objects.requireNonNullElse(
+                          ((OrderEditRow) corruption.row()).saleAmount(), 0L)),
           new Exemption("refund.units", "only the order's history shows it", corruption -> true),
           new Exemption(
               "order_change.kind", "only the order's history shows it", corruption -> true),
@@ -279,6 +315,10 @@ class AuditCorruptionTest {
 
   private static boolean isLower(ColumnCorruption<?> corruption) {
     return (Long) requireNonNull(corruption.after()) < (Long) requireNonNull(corruption.before());
+  }
+
+  private static boolean isDropped(ColumnCorruption<?> corruption) {
+    return ((OrderEditRow) corruption.row()).state() == Edit.State.DROPPED;
   }
 
   private static RepaymentRow repayment(ColumnCorruption<?> corruption) {

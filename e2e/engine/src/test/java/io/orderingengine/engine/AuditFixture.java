@@ -17,6 +17,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
@@ -30,6 +31,7 @@ import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -73,6 +75,8 @@ final class AuditFixture {
     shop.sellWithTax();
     shop.refundParts();
     shop.holdOrder();
+    shop.editOrders();
+    shop.stackCoupons();
     shop.discountOneProduct();
     return store;
   }
@@ -249,6 +253,31 @@ final class AuditFixture {
   private void holdOrder() {
     OrderId order = place(cart().hold("review").hold("address"));
     orders.releaseHold(order, "address").orElseThrow();
+  }
+
+  private void editOrders() {
+    TaxRates rates = TaxRates.percentAdded(10);
+    ProductOptionId cup = option(10);
+    NewEdit more = NewEdit.empty().add(cup, 2).addFee(Money.of(100)).tax(rates);
+    OrderId order =
+        refund(
+            orders
+                .checkout(cart().tax(TaxRates.percentAdded(new BigDecimal("8.875"))))
+                .orElseThrow()
+                .id(),
+            100);
+    orders.edit(order, more.remove(mug, 1).fromBalance(), "from the balance").orElseThrow();
+    orders.edit(order, more, "by card").orElseThrow();
+    record(order, received("difference", Money.of(1_210)));
+    orders.edit(order, more, "dropped").orElseThrow();
+    orders.dropEdit(order).orElseThrow();
+    orders.edit(paid("edited"), NewEdit.empty().add(cup, 1), "pending").orElseThrow();
+  }
+
+  private void stackCoupons() {
+    IssuedCouponId first = coupon(NewCoupon.of(Money.of(100), 5).stackLevel(1));
+    IssuedCouponId second = coupon(NewCoupon.percent(10, 5).stackLevel(2));
+    orders.checkout(cart().addCoupon(first).addCoupon(second)).orElseThrow();
   }
 
   /** Refunds a fee and a reduction, of which a return deducts a share and an exchange moves one. */

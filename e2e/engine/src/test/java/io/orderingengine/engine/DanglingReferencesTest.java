@@ -92,6 +92,11 @@ class DanglingReferencesTest {
             null,
             null,
             null,
+            null,
+            null,
+            null,
+            null,
+            null,
             null);
     store.commit(
         Changes.builder()
@@ -110,6 +115,8 @@ class DanglingReferencesTest {
                     0,
                     now,
                     now,
+                    null,
+                    null,
                     null,
                     null,
                     null,

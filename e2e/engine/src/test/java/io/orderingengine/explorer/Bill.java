@@ -18,6 +18,7 @@ final class Bill {
   /** The price reduction of the remaining units. */
   long reduction;
 
+  long addedFee;
   long refundedFee;
 
   /** The card money that went to the balance. */
@@ -32,7 +33,8 @@ final class Bill {
 
   Bill(Cart cart) {
     this.cart = cart;
-    hasCouponDiscount = cart == Cart.POINTS_AND_COUPON || cart == Cart.CLAIMED_COUPON;
+    hasCouponDiscount =
+        cart == Cart.POINTS_AND_COUPON || cart == Cart.CLAIMED_COUPON || cart == Cart.STACKED;
   }
 
   long unitPrice() {
@@ -50,7 +52,7 @@ final class Bill {
   }
 
   long fee() {
-    return cart.fee - refundedFee;
+    return cart.fee + addedFee - refundedFee;
   }
 
   /** Removes units, with their share of the reduction. */
@@ -70,6 +72,7 @@ final class Bill {
         hasCouponDiscount,
         goodwill,
         reduction,
+        addedFee,
         refundedFee,
         credit,
         writtenOffInvoice,

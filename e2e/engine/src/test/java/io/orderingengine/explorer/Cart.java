@@ -15,6 +15,8 @@ enum Cart {
   OWN_DISCOUNT(0, 0, Cart.DISCOUNT),
   /** A coupon for which the application leaves out the fee. The engine sees no benefit. */
   FREE_DELIVERY(0, 0, 0),
+  /** A coupon with a discount, and free delivery at the next level. */
+  STACKED(0, 0, 0),
   /** A cart with its own price, which has replaced its order as often as the engine allows. */
   OFTEN_CHANGED(0, 0, 0),
   /** Prices that include 25% tax, and delivery that includes 20%. */
@@ -55,6 +57,6 @@ enum Cart {
 
   /** Returns whether the application, not the engine, gives the coupon's benefit. */
   boolean hasOwnCoupon() {
-    return this == OWN_DISCOUNT || this == FREE_DELIVERY;
+    return this == OWN_DISCOUNT || this == FREE_DELIVERY || this == STACKED;
   }
 }

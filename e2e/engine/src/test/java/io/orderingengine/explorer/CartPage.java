@@ -13,11 +13,8 @@ import java.util.Optional;
 
 /** Submits the cart again after Back from the payment page, and then abandons the new order. */
 record CartPage(SmallShop shop) {
-  void submitAgain(boolean evenIfPaid) {
-    Checkout cart =
-        evenIfPaid
-            ? shop.checkout().replacingEvenIfPaid(shop.id)
-            : shop.checkout().replacing(shop.id);
+  void submitAgain() {
+    Checkout cart = shop.checkout().replacing(shop.id);
     Order before = shop.order();
     int commits = shop.commits;
     Quote quote = shop.orders.quotePlace(cart);
@@ -38,8 +35,7 @@ record CartPage(SmallShop shop) {
     }
     OrderId next = outcome.orElseThrow().id();
     if (!shop.bill.isCancelled && before.status() != OrderStatus.CANCELLED) {
-      shop.require(
-          mayBeReplaced(before, evenIfPaid), "a confirmed order is never replaced by accident");
+      shop.require(mayBeReplaced(before), "a confirmed order is never replaced by accident");
       shop.successor = next;
       shop.cancelled();
     }
@@ -62,8 +58,8 @@ record CartPage(SmallShop shop) {
         && shop.cart != Cart.OFTEN_CHANGED;
   }
 
-  private boolean mayBeReplaced(Order order, boolean evenIfPaid) {
-    return (awaitsPayment(order) || (evenIfPaid && order.status() == OrderStatus.PAID))
+  private boolean mayBeReplaced(Order order) {
+    return awaitsPayment(order)
         && (shop.provider.received == 0 || !shop.provider.unrecorded.isEmpty())
         && shop.shipments().isEmpty()
         && shop.cart != Cart.OFTEN_CHANGED;

@@ -38,6 +38,8 @@ final class Explorer {
   static final List<Path> SHALLOW_STARTS =
       List.of(
           Path.of(Cart.FREE_DELIVERY),
+          Path.of(Cart.STACKED),
+          Path.of(Cart.STACKED, PAY_BY_CARD, SHIP_REST, ShopAction.RETURN_ONE),
           Path.of(Cart.OFTEN_CHANGED),
           Path.of(Cart.CARD_ONLY, ShopAction.HOLD),
           Path.of(Cart.TAX_ADDED, ShopAction.ACCEPT_ON_TERMS, SHIP_ONE, ShopAction.HOLD),

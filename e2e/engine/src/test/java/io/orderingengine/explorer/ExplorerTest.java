@@ -2,6 +2,8 @@ package io.orderingengine.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.edit.EditAction;
+import io.orderingengine.contract.edit.EditedOrder;
 import io.orderingengine.contract.wallet.Wallet;
 import io.orderingengine.contract.wallet.WalletAction;
 import io.orderingengine.memory.InMemoryStore;
@@ -49,6 +51,34 @@ class ExplorerTest {
       boolean isNew = seen.add(wallet.state());
       if (isNew) {
         wallet.end();
+      }
+      return isNew;
+    } catch (AssertionError | RuntimeException failure) {
+      throw new AssertionError(path + ": " + failure, failure);
+    }
+  }
+
+  @Test
+  void everyEditedOrderMatchesItsModelAndHasAWayOut() {
+    Set<String> seen = new HashSet<>();
+    List<EditPath> frontier = EditPath.STARTS;
+    for (int depth = 0; depth < Integer.getInteger("explorer.depth", 2); depth++) {
+      frontier =
+          frontier.stream()
+              .flatMap(path -> Stream.of(EditAction.values()).map(path::then))
+              .filter(path -> isNewAndSound(path, seen))
+              .toList();
+    }
+    System.out.printf("%s states of edited orders%n", seen.size());
+    assertThat(frontier).isNotEmpty();
+  }
+
+  private static boolean isNewAndSound(EditPath path, Set<String> seen) {
+    try (EditedOrder order = path.run(InMemoryStore.create(), engine -> engine)) {
+      order.check();
+      boolean isNew = seen.add(order.state());
+      if (isNew) {
+        order.end();
       }
       return isNew;
     } catch (AssertionError | RuntimeException failure) {

@@ -4,6 +4,8 @@ import static io.orderingengine.explorer.ShopAction.DISPUTE_ALL;
 import static io.orderingengine.explorer.ShopAction.PAY_BY_CARD;
 import static io.orderingengine.explorer.ShopAction.REFUND_SOME;
 
+import io.orderingengine.contract.edit.EditAction;
+import io.orderingengine.contract.edit.EditedOrder;
 import io.orderingengine.contract.wallet.Wallet;
 import io.orderingengine.contract.wallet.WalletAction;
 import io.orderingengine.explorer.Explorer.Path;
@@ -14,12 +16,12 @@ import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.payment.Transfer;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.value.Money;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -30,6 +32,7 @@ final class PairStart {
   static final List<Record> PATHS =
       Stream.of(
               WalletPath.STARTS,
+              EditPath.STARTS,
               Explorer.STARTS,
               Explorer.SHALLOW_STARTS,
               List.of(
@@ -55,7 +58,7 @@ final class PairStart {
           shop -> attempt(shop.orders.place(oneMug(shop).hold("other").replacing(shop.id))),
           shop -> attempt(shop.orders.hold(shop.id, "other")),
           shop -> attempt(shop.engine.reports().openInvoices(ZoneOffset.UTC, SmallShop.PAGE)),
-          shop -> attempt(shop.orders.checkout(oneMug(shop).replacingEvenIfPaid(shop.id))),
+          shop -> attempt(shop.orders.checkout(oneMug(shop).replacing(shop.id))),
           shop -> attempt(shop.orders.place(oneMug(shop).metadata("address", "1 Main St"))),
           shop ->
               shop.payments
@@ -80,6 +83,9 @@ final class PairStart {
   }
 
   static PairStart of(Record path) {
+    if (path instanceof EditPath edits) {
+      return new PairStart(edits);
+    }
     return path instanceof WalletPath wallet ? new PairStart(wallet) : new PairStart((Path) path);
   }
 
@@ -119,6 +125,25 @@ final class PairStart {
     }
   }
 
+  private PairStart(EditPath path) {
+    name = path.toString();
+    isWallet = false;
+    OrderingStore store = InMemoryStore.create();
+    try (EditedOrder order = path.run(store, engine -> engine)) {
+      rows = StoredRows.of(store);
+      time = order.now().plus(Duration.ofHours(1)); // a pending edit is overdue
+    }
+    for (EditAction action : EditAction.values()) {
+      List<Call> made = new ArrayList<>();
+      try (EditedOrder order =
+          path.run(InMemoryStore.create(), engine -> Call.recording(engine, made::add))) {
+        made.clear();
+        order.perform(action);
+        made.forEach(call -> calls.put(Race.withoutRandomValues(call), call));
+      }
+    }
+  }
+
   /**
    * Returns all pairs whose second call changes this state; any other call cannot disturb the
    * first. A call also meets its own retry, which has the same idempotency key.
@@ -132,14 +157,7 @@ final class PairStart {
         pairs.add(new Pair(second, second));
       }
     }
-    pairs.removeIf(PairStart::sumsTwoSales);
     return pairs;
-  }
-
-  /** The totals see each order at one moment, but not both orders of a paid replacement. */
-  private static boolean sumsTwoSales(Pair pair) {
-    return Set.of("totals", "salesByProduct").contains(pair.first().method().getName())
-        && pair.second().method().getName().equals("checkout");
   }
 
   /** Runs an action in a new shop, whose rows have the same ids as {@link #rows}. */

@@ -58,7 +58,10 @@ enum ShopAction {
   PAY_WITH_COUPON,
   CHANGE_METADATA,
   CHANGE_CART,
-  CHANGE_CART_EVEN_IF_PAID,
+  EDIT_FEE_WITH_POINTS,
+  EDIT_FEE_BY_CARD,
+  EDIT_ONE_FEWER,
+  EDIT_AND_DROP,
   ACCEPT_UNPAID,
   ACCEPT_ON_TERMS,
   HOLD,
@@ -154,6 +157,8 @@ enum ShopAction {
       case COUNT_ARRIVES -> warehouse.lateCount != null;
       case OPEN_PAYMENT, START_BANK_DEBIT ->
           !provider.wasOpened && provider.received == 0 && isDue(shop);
+      case EDIT_FEE_WITH_POINTS, EDIT_FEE_BY_CARD, EDIT_ONE_FEWER, EDIT_AND_DROP ->
+          new EditDesk(shop).mayEdit();
       case RELEASE_HOLD -> shop.isHeld;
       case ACCEPT_ON_TERMS -> shop.clerk.isUnpaid();
       case CLAIM_COUPON -> shop.cart == Cart.CLAIMED_COUPON;
@@ -223,8 +228,11 @@ enum ShopAction {
           shop.hasStoppedIssuing = shop.engine.coupons().stopIssuing(shop.campaign).isAccepted();
       case PAY_WITH_COUPON -> new CheckoutPage(shop).payWithCoupon();
       case CHANGE_METADATA -> new CheckoutPage(shop).changeAddress();
-      case CHANGE_CART, CHANGE_CART_EVEN_IF_PAID ->
-          new CartPage(shop).submitAgain(this == CHANGE_CART_EVEN_IF_PAID);
+      case CHANGE_CART -> new CartPage(shop).submitAgain();
+      case EDIT_FEE_WITH_POINTS, EDIT_FEE_BY_CARD ->
+          new EditDesk(shop).raiseFee(this == EDIT_FEE_BY_CARD);
+      case EDIT_ONE_FEWER -> new EditDesk(shop).removeOne();
+      case EDIT_AND_DROP -> new EditDesk(shop).addOneAndDrop();
       case ACCEPT_UNPAID -> attempt(orders.acceptUnpaid(shop.id));
       case ACCEPT_ON_TERMS -> attempt(orders.acceptOnTerms(shop.id, 30));
       case HOLD -> shop.isHeld |= orders.hold(shop.id, "review").isAccepted();

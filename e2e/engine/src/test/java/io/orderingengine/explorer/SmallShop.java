@@ -128,10 +128,11 @@ final class SmallShop {
     if (warehouse.expected > 0) {
       engine.catalog().adjustIncoming(mug, warehouse.expected, newId()).orElseThrow();
     }
-    NewCoupon terms = NewCoupon.of(Money.of(Cart.DISCOUNT), 1);
+    NewCoupon terms = NewCoupon.of(Money.of(Cart.DISCOUNT), 1).stackLevel(1);
     campaign = create(cart == Cart.CLAIMED_COUPON ? terms.forProducts(List.of(mugs.id())) : terms);
     IssuedCouponId issued = cart == Cart.CLAIMED_COUPON ? null : issue(campaign);
-    ownCoupon = cart.hasOwnCoupon() ? issue(create(NewCoupon.withoutDiscount(1))) : null;
+    ownCoupon =
+        cart.hasOwnCoupon() ? issue(create(NewCoupon.withoutDiscount(1).stackLevel(2))) : null;
     id = placeOrder(checkout(issued));
     coupon = issued == null ? order().issuedCouponId() : issued;
   }
@@ -166,6 +167,7 @@ final class SmallShop {
       case CLAIMED_COUPON -> mugs.claimCoupon(campaign);
       case OWN_DISCOUNT -> mugs.coupon(ownCoupon).addDiscount(mug, Money.of(cart.discount));
       case FREE_DELIVERY -> mugs.coupon(ownCoupon);
+      case STACKED -> mugs.addCoupon(ownCoupon).addCoupon(issued);
       case TAX_INCLUDED ->
           mugs.addFee(Money.of(cart.fee))
               .fromBalance(Money.of(cart.points))

@@ -19,6 +19,7 @@ import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.monitoring.EndedCommand;
 import io.orderingengine.monitoring.EngineListener;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
@@ -239,6 +240,7 @@ class EveryCommandMonitoredTest {
               NewCoupon.of(one, 1).forProducts(List.of(mug.productId())),
               NewRefund.empty().remainingFee(),
               NewShipment.ofRest(),
+              NewEdit.empty().add(mug.id(), 1),
               PaymentEvent.received("pi_1", one)));
     }
 

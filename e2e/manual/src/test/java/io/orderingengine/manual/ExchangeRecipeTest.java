@@ -3,9 +3,18 @@ package io.orderingengine.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOption;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.contract.support.ConcurrentCallers;
+import io.orderingengine.coupon.CouponId;
+import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.jdbi.JdbiStore;
+import io.orderingengine.jdbi.Schema;
+import io.orderingengine.jdbi.fixture.DatabaseKind;
+import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.Order;
@@ -30,8 +39,13 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +53,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Follows docs/integrations/recipes.md#exchanging-at-another-price, with each command rejected. */
 final class ExchangeRecipeTest {
   private final JdbiShop application = new JdbiShop();
-  private final Jdbi jdbi = application.jdbi;
+  private Jdbi jdbi = application.jdbi;
   private final OrderingEngine engine = application.engine;
   private final Payments payments = engine.payments();
   private final ShopFixtures shop = application.fixtures;
@@ -60,7 +74,12 @@ final class ExchangeRecipeTest {
   Order exchangeAtNewPrice(OrderId old, NewRefund returned, Checkout cart, String key) {
     return jdbi.inTransaction(
         handle -> {
-          OrderId id = orders.place(cart, key).orElseThrow().id();
+          lock(handle, returned, cart);
+          Checkout addressed = cart;
+          for (var field : orders.metadata(old).entrySet()) {
+            addressed = addressed.metadata(field.getKey(), field.getValue());
+          }
+          OrderId id = orders.place(addressed, key).orElseThrow().id();
           Refund refund = orders.asStoreCredit().grantRefund(old, returned, key).orElseThrow();
           Order previous = orders.find(old).orElseThrow();
           previous.holds().forEach(name -> orders.hold(id, name).orElseThrow());
@@ -71,6 +90,23 @@ final class ExchangeRecipeTest {
           }
           return wasInvoice ? orders.acceptUnpaid(id).orElseThrow() : next;
         });
+  }
+
+  /** Follows the lock order, which the three commands together would not. */
+  void lock(Handle handle, NewRefund returned, Checkout cart) {
+    handle
+        .select("SELECT id FROM ordering_balance WHERE id = ? FOR UPDATE", cart.userId().value())
+        .mapTo(long.class)
+        .one();
+    Set<Long> options = new TreeSet<>();
+    returned.items().forEach(item -> options.add(item.optionId().value()));
+    cart.items().forEach(item -> options.add(item.optionId().value()));
+    for (long id : options) {
+      handle
+          .select("SELECT id FROM ordering_product_details WHERE id = ? FOR UPDATE", id)
+          .mapTo(long.class)
+          .findOne();
+    }
   }
 
   // end::otherPrice[]
@@ -131,8 +167,12 @@ final class ExchangeRecipeTest {
   }
 
   @Test
-  void newOrderKeepsTheHoldsAndTheTermOfTheOldOne() {
-    OrderId old = orders.place(cart(mug, 1).hold("review")).orElseThrow().id();
+  void newOrderKeepsTheAddressTheHoldsAndTheTermOfTheOldOne() {
+    OrderId old =
+        orders
+            .place(cart(mug, 1).hold("review").metadata("address", "1 Main St"))
+            .orElseThrow()
+            .id();
     orders.acceptOnTerms(old, 30).orElseThrow();
 
     Order next = exchangeForPot(old, 1_500);
@@ -140,8 +180,74 @@ final class ExchangeRecipeTest {
     assertThat(next)
         .extracting(Order::state, Order::termDays)
         .containsExactly(OrderState.ON_HOLD, 30);
+    assertThat(orders.metadata(next.id())).containsEntry("address", "1 Main St");
     orders.releaseHold(next.id(), "review").orElseThrow();
     assertThat(orders.ship(next.id()).orElseThrow().state()).isEqualTo(OrderState.SHIPPED_UNPAID);
+  }
+
+  @Test
+  void couponStaysSpentAndItsDiscountCanBePassedOn() {
+    CouponId code = engine.coupons().create(NewCoupon.of(Money.of(200), 1)).orElseThrow().id();
+    OrderId old =
+        orders
+            .ship(
+                shop.payByCard(orders.place(cart(mug, 1).claimCoupon(code)).orElseThrow().id())
+                    .id())
+            .orElseThrow()
+            .id();
+    Checkout pot = cart(shop.product("Pot", 1_500, 1), 1);
+    assertThat(orders.quotePlace(pot.claimCoupon(code)).problems()).isNotEmpty();
+
+    Order next = exchangeAtNewPrice(old, oneMug, pot.addDiscount(Money.of(200)), "swap");
+
+    assertThat(next.toPay()).isEqualTo(Money.of(500));
+  }
+
+  @OnEachDatabase(DatabaseKind.MYSQL)
+  @Tag("everything")
+  void fortyCustomersSwapInBothDirectionsWithoutADeadlock(DatabaseKind kind) {
+    try (var pool = new HikariDataSource()) {
+      pool.setDataSource(kind.newDatabase());
+      pool.setMaximumPoolSize(20);
+      Schema.in(pool).migrate();
+      jdbi = Jdbi.create(pool);
+      var store = JdbiStore.of(pool).joining(jdbi).lockTimeout(Duration.ofMinutes(1)).build();
+      try (OrderingEngine server =
+          OrderingEngine.builder()
+              .manualMaintenance()
+              .store(store)
+              .commandTimeout(Duration.ofMinutes(1))
+              .build()) {
+        orders = server.orders();
+        ShopFixtures fixtures = ShopFixtures.over(server);
+        List<ProductOptionId> sizes =
+            List.of(fixtures.product("M", 1_000, 99).id(), fixtures.product("L", 1_000, 99).id());
+        List<Order> old =
+            IntStream.range(0, 40)
+                .mapToObj(
+                    i ->
+                        orders
+                            .checkout(
+                                Checkout.by(fixtures.user("Ada", 1_000).id())
+                                    .item(sizes.get(i % 2), 1))
+                            .orElseThrow())
+                .map(order -> orders.ship(order.id()).orElseThrow())
+                .toList();
+
+        List<Order> next =
+            ConcurrentCallers.run(
+                old.size(),
+                i ->
+                    exchangeAtNewPrice(
+                        old.get(i).id(),
+                        NewRefund.empty().item(ReturnedItem.toStock(sizes.get(i % 2), 1)),
+                        Checkout.by(old.get(i).userId()).item(sizes.get(1 - i % 2), 1),
+                        "swap-" + i));
+
+        assertThat(next).extracting(Order::state).containsOnly(OrderState.AWAITING_SHIPMENT);
+        assertThat(server.audit().drifts()).isEmpty();
+      }
+    }
   }
 
   /** A reduction would be shared with the cup that she already has. */

@@ -7,6 +7,7 @@ import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
@@ -132,6 +133,7 @@ final class KeyScopesTest {
       case "refundGoodwill" -> orders.refundGoodwill(paid, AMOUNT, KEY);
       case "grantRefund" -> orders.grantRefund(paid, NewRefund.empty().item(returned), KEY);
       case "exchange" -> orders.exchange(paid, returned, shop.product("Cup", 200, 5).id(), KEY);
+      case "edit" -> orders.edit(paid, NewEdit.empty().add(mug, 1), KEY);
       case "waive" -> orders.waive(unpaid, AMOUNT, KEY);
       case "collect" -> engine.payments().collect(unpaid, KEY);
       case "settleAsStoreCredit" -> {

@@ -60,7 +60,7 @@ final class OwnPricesTest {
   /** Returns a copy for one quote or order, in which every third pair is free. */
   Checkout withFreeSocks(Checkout cart) {
     long free = cart.quantity(socksId) / 3;
-    if (free == 0 || !threeForTwoId.equals(cart.claimedCouponId())) {
+    if (free == 0 || !cart.claimedCouponIds().contains(threeForTwoId)) {
       return cart;
     }
     Money price = engine.catalog().findOption(socksId).orElseThrow().price();

@@ -129,6 +129,9 @@ public final class SampleRecords {
 
   private static @Nullable Object valueOrNull(AnnotatedType type, boolean whole)
       throws ReflectiveOperationException {
+    if (type.getType() == Rejection.class) {
+      return null; // rejections are only written
+    }
     return whole || !type.isAnnotationPresent(Nullable.class) ? value(type.getType(), whole) : null;
   }
 

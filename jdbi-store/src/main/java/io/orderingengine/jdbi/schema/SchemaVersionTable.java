@@ -40,7 +40,7 @@ public record SchemaVersionTable(StoreTables tables, List<MigrationScript> scrip
   /**
    * Returns the recorded schema version, or 0 if there is none. A backward-compatible version is
    * stored as a negative number. Older libraries ignore negative versions, and so keep working
-   * during a rolling upgrade.
+   * until the upgrade is {@linkplain #finish finished}.
    *
    * @throws SchemaException if the schema is too new for this library
    */
@@ -60,6 +60,13 @@ public record SchemaVersionTable(StoreTables tables, List<MigrationScript> scrip
   private int greatest(Handle handle, String number) {
     String sql = "SELECT MAX(" + number + ") FROM " + tables.name(TABLE);
     return handle.createQuery(sql).mapTo(int.class).one();
+  }
+
+  /** Records the newest version as a positive number, which no older library starts on. */
+  public int finish(Handle handle) {
+    return handle.execute(
+        "INSERT INTO %1$s (version, installed_at) SELECT %2$d, CURRENT_TIMESTAMP FROM %1$s HAVING MAX(version) < %2$d"
+            .formatted(tables.name(TABLE), newest()));
   }
 
   /**

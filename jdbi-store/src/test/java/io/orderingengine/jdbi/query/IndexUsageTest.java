@@ -130,6 +130,10 @@ class IndexUsageTest {
           "order_tax (id, order_id, percent_micros, is_default, is_included, rounding, gross_amount,"
               + " tax_amount, created_at) SELECT x, x, 0, TRUE, TRUE, 'HALF_UP', 1, 0, AT",
           "incoming_stock (id, product_detail_id, units, created_at) SELECT x, x, 1000000, AT",
+          "order_edit (id, order_id, edit_number, state, added_amount, removed_amount, fee_amount,"
+              + " adds_provider, created_at) SELECT x, x, 1, 'DROPPED', 1, 0, 1, FALSE, AT",
+          "stacked_coupon (id, order_id, issued_coupon_id, coupon_id, stack_level, discount_amount,"
+              + " created_at) SELECT x, x, x, x, 1, 0, AT",
           "refund_part (id, order_id, refund_id, amount, created_at) SELECT x, x, x, 1, AT",
           "order_item_tax (id, order_id, order_item_id, percent_micros, created_at)"
               + " SELECT x, x, x, 0, AT",

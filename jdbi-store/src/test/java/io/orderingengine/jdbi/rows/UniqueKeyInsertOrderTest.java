@@ -61,7 +61,8 @@ class UniqueKeyInsertOrderTest {
       changes.insert(
           Table.COUPONS,
           new CouponRow(
-              id++, 1, 1, 1, 1, null, null, name, START, START, null, 0, null, 0, null, null));
+              id++, 1, 1, 1, 1, null, null, name, START, START, null, 0, null, 0, null, null,
+              null));
     }
     try {
       store.commit(changes.build());

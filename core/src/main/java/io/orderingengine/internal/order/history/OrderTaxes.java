@@ -1,5 +1,6 @@
 package io.orderingengine.internal.order.history;
 
+import io.orderingengine.internal.order.mapper.EditRows;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.StoredOrder;
@@ -8,6 +9,7 @@ import io.orderingengine.internal.order.model.NoteAmounts;
 import io.orderingengine.internal.order.model.OrderTax;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.report.Totals;
+import io.orderingengine.spi.OrderEditRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.support.CanIgnoreReturnValue;
@@ -57,13 +59,19 @@ public final class OrderTaxes {
     OrderTax tax = walk.notes().tax();
     var price =
         new Price(
-            tax == null ? AmountsByRate.NONE : AmountsByRate.of(tax.order().rates()),
+            tax == null ? AmountsByRate.NONE : walk.edits().checkoutRates(tax.order()),
             AmountsByRate.NONE,
             AmountsByRate.NONE);
     TaxColumns reported = TaxColumns.ZERO;
+    AmountsByRate added = AmountsByRate.NONE;
     List<MoneyWalk.Step> steps = walk.steps();
     for (int i = 0; i < steps.size(); i++) {
       MoneyWalk.Step step = steps.get(i);
+      if (step.edit() != null) {
+        AmountsByRate more = EditRows.ratesOf(step.edit());
+        added = added.plus(more);
+        price = new Price(price.held.plus(more), price.refunded, price.deducted);
+      }
       for (NoteAmounts note : step.notes()) {
         TaxBreakdown refund = tax == null ? null : tax.refunds().get(note.id());
         price =
@@ -71,10 +79,13 @@ public final class OrderTaxes {
       }
       if (step.pays()) {
         Instant paidAt = Objects.requireNonNull(order.rows().payment().paidAt());
-        TaxColumns deducted = TaxColumns.ofSales(price.deducted.gross(), price.deducted);
+        AmountsByRate lowered = price.deducted.minus(added);
+        TaxColumns deducted = TaxColumns.ofSales(lowered.gross(), lowered);
         TaxColumns sale =
             TaxColumns.ofSales(
-                Money.of(order.facts().money().payable()), price.held.plus(price.refunded));
+                Money.of(
+                    order.facts().money().payable() - walk.edits().sum(OrderEditRow::saleAmount)),
+                price.held.plus(price.refunded));
         summedByStore.accept(i, paidAt, sale.plus(deducted));
         changes.accept(i, paidAt, TaxColumns.ZERO.minus(deducted));
         reported = reported.plus(sale);

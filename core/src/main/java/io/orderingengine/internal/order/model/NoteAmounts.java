@@ -48,9 +48,9 @@ public record NoteAmounts(
     return shares;
   }
 
-  /** Returns the sum of the lines and the fee, without any reductions. */
-  public long itemized() {
-    return lines.stream().mapToLong(ReturnedLine::amount).sum() + fee();
+  /** Returns the sum of the lines, without the fee and without any reductions. */
+  public long ofLines() {
+    return lines.stream().mapToLong(ReturnedLine::amount).sum();
   }
 
   public long charges() {

@@ -28,8 +28,12 @@ public record Pricing(
   }
 
   /** Returns the price before discounts. */
-  long total() {
+  public long total() {
     return price + discount;
+  }
+
+  Pricing plus(long amount) {
+    return new Pricing(Math.addExact(price, amount), discount, ownDiscount, issuedCouponId);
   }
 
   /** Returns the pricing after the order has given up its coupon, but kept its discount. */

@@ -46,7 +46,7 @@ public final class RefundPlan {
 
   @Nullable Rejection tryRefund(NewRefund refund, Instant now) {
     if (!order.lifecycle().isConfirmed()) {
-      return new NotRefundable(order.id(), order.status());
+      return new NotRefundable(order.id(), order.lifecycle().visibleStatus());
     }
     Rejection rejection =
         refund.items().isEmpty() ? null : takeBack(new ItemReturns(refund.items()), now);

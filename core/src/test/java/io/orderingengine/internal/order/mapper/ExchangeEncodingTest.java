@@ -52,6 +52,8 @@ class ExchangeEncodingTest {
                 null,
                 0L,
                 0L,
+                null,
+                null,
                 null));
     assertThat(rows.exchanges())
         .containsExactly(new Exchange(101, MUG_LINE, 100, 2, Money.of(2_000), NOW));

@@ -43,6 +43,8 @@ class LinePriceTest {
               null,
               null,
               null,
+              null,
+              null,
               null);
       var rows = new OrderRows(order.order(), List.of(item), order.payment());
       Line line = OrderDecoder.goods(rows, List.of()).line(MUG_LINE);

@@ -133,7 +133,7 @@ final class TestRows {
     ledger = TestLedgers.after(ledger, NOW);
     List<ShipmentItemRow> shipped = rows().shipmentItems(id -> shipmentRows);
     var shipments = new Shipments(shipped.stream().map(ShippingEncoding::line).toList());
-    var change = new SalesOrder(facts(), shipments, WriteOffs.NONE, List.of(), ledger, null);
+    var change = new SalesOrder(facts(), shipments, WriteOffs.NONE, List.of(), ledger, null, null);
     assertThat(verb.apply(change)).as("rejection").isNull();
     change.settle(/* asCredit= */ false, () -> 0);
     writeGoods(change, shipped);
@@ -160,7 +160,7 @@ final class TestRows {
   private void writeOrder(OrderFacts facts) {
     Long outside = FundingEncoding.outsideAmount(facts, ledger);
     Long openPayments = ClosedMarkEncoding.encode(0, facts, outside, false);
-    var books = new OrderRowEncoder.Bookkeeping(outside, openPayments, null, NOW);
+    var books = new OrderRowEncoder.Bookkeeping(outside, openPayments, null, 0, NOW);
     order = OrderRowEncoder.order(order, facts, books, order.version() + 1);
     payment = OrderRowEncoder.payment(payment, facts, NOW);
   }

@@ -3,7 +3,6 @@ package io.orderingengine.internal.order.model;
 import static io.orderingengine.internal.order.model.Disposal.DISCARD;
 import static io.orderingengine.internal.order.model.Disposal.RESTOCK;
 import static io.orderingengine.internal.order.model.TestOrder.CARD;
-import static io.orderingengine.internal.order.model.TestOrder.COUPON;
 import static io.orderingengine.internal.order.model.TestOrder.DEADLINE;
 import static io.orderingengine.internal.order.model.TestOrder.ID;
 import static io.orderingengine.internal.order.model.TestOrder.MUG;
@@ -21,9 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.internal.order.model.Effects.Credit;
 import io.orderingengine.internal.order.model.Effects.Discard;
-import io.orderingengine.internal.order.model.Effects.ReleaseCoupon;
 import io.orderingengine.internal.order.model.Effects.Restock;
-import io.orderingengine.internal.order.model.Effects.RestoreCoupon;
 import io.orderingengine.internal.order.model.Effects.ReverseSale;
 import io.orderingengine.internal.order.model.TestOrder.Pending;
 import io.orderingengine.internal.order.model.TestOrder.Verb;
@@ -62,7 +59,7 @@ class CancellingTest {
     assertThat(order.facts().unitsToShip()).isZero();
     assertThat(order.onStock())
         .containsExactly(new Restock(MUG.value(), 3, 0), new ReverseSale(MUG_LINE, 3));
-    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE);
     assertThat(order.onBalance()).containsExactly(new Credit(500));
   }
 
@@ -70,7 +67,7 @@ class CancellingTest {
   void cancellingPaidOrderRefundsPaymentAndRestoresCoupon() {
     TestOrder order = placed().withCoupon().paidByCard().cancelled();
     assertThat(order.pending()).containsExactly(new Pending(CARD, 2_400, CANCELLATION));
-    assertThat(order.onCoupon()).containsExactly(new RestoreCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RESTORE);
     assertThat(order.onBalance()).isEmpty();
     assertThat(order.facts().paymentStatus()).isEqualTo(PaymentStatus.REFUNDED);
   }
@@ -127,7 +124,7 @@ class CancellingTest {
     assertThat(order.state()).isEqualTo(EXPIRED);
     assertThat(order.onStock())
         .containsExactly(new Restock(MUG.value(), 3, 0), new ReverseSale(MUG_LINE, 3));
-    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE);
     assertThat(order.onBalance()).containsExactly(new Credit(500));
   }
 
@@ -149,7 +146,7 @@ class CancellingTest {
     assertThat(order.due()).isZero();
     assertThat(order.onStock())
         .containsExactly(new Restock(MUG.value(), 3, 3), new ReverseSale(MUG_LINE, 3));
-    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE);
     assertThat(order.pending()).containsExactly(new Pending(CARD, 700, CANCELLATION));
   }
 
@@ -235,7 +232,7 @@ class CancellingTest {
             .accepts(returnUnpaid);
     assertThat(order.state()).isEqualTo(OrderState.CANCELLED);
     assertThat(order.onBalance()).containsExactly(new Credit(500));
-    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE);
   }
 
   @Test
@@ -250,41 +247,29 @@ class CancellingTest {
   @Test
   void replacingReleasesUnitsCouponAndPointsEvenAfterTheDeadline() {
     TestOrder order =
-        placed().withCoupon().withPoints(500).at(TestOrder.DEADLINE).accepts(o -> o.replace(false));
+        placed().withCoupon().withPoints(500).at(TestOrder.DEADLINE).accepts(SalesOrder::replace);
 
     assertThat(order.change()).isEqualTo(ChangeType.REPLACED);
     assertThat(order.state()).isEqualTo(OrderState.CANCELLED);
     assertThat(order.onStock())
         .containsExactly(new Restock(MUG.value(), 3, 0), new ReverseSale(MUG_LINE, 3));
-    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE);
     assertThat(order.onBalance()).containsExactly(new Credit(500));
   }
 
   @Test
-  void orderThatTheBalanceHasPaidIsReplacedOnlyOnRequest() {
-    TestOrder order =
-        placed()
-            .withCoupon()
-            .accepts(SalesOrder::pay)
-            .rejects(o -> o.replace(false), new NotReplaceable(ID, OrderState.AWAITING_SHIPMENT))
-            .accepts(o -> o.replace(true));
-
-    assertThat(order.onCoupon()).containsExactly(new RestoreCoupon(COUPON.value()));
-    assertThat(order.onBalance()).containsExactly(new Credit(2_400));
-  }
-
-  @Test
-  void orderWithProviderMoneyAnInvoiceOrAShipmentIsNeverReplaced() {
+  void orderWithMoneyAnInvoiceOrAShipmentIsNeverReplaced() {
     for (TestOrder order :
         List.of(
             placed().receives(CARD, 1),
             placed().receives(CARD, 1).refundedInDashboard(1),
             placed().paidByCard(),
+            placed().accepts(SalesOrder::pay),
             placed().invoiced(),
             placed().accepts(SalesOrder::pay).ships(MUG, 1),
             placed().cancelled())) {
       var rejection = new NotReplaceable(ID, order.state());
-      order.rejects(o -> o.replace(false), rejection).rejects(o -> o.replace(true), rejection);
+      order.rejects(SalesOrder::replace, rejection);
     }
   }
 

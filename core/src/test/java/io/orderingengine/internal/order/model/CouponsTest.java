@@ -25,9 +25,6 @@ import io.orderingengine.coupon.CouponTerms;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponNotFound;
 import io.orderingengine.internal.order.model.Effects.Credit;
-import io.orderingengine.internal.order.model.Effects.ReleaseCoupon;
-import io.orderingengine.internal.order.model.Effects.RestoreCoupon;
-import io.orderingengine.internal.order.model.Effects.UseCoupon;
 import io.orderingengine.internal.order.model.TestOrder.Verb;
 import io.orderingengine.order.CouponNotChangeable;
 import io.orderingengine.order.NotAwaitingPayment;
@@ -57,11 +54,11 @@ class CouponsTest {
   }
 
   private static CouponTerms off(long amount) {
-    return new CouponTerms(Money.of(amount), 0, null, Money.ZERO);
+    return new CouponTerms(Money.of(amount), 0, null, Money.ZERO, null);
   }
 
   private static CouponTerms percent(int percent, long minimumOrder) {
-    return new CouponTerms(Money.ZERO, percent, null, Money.of(minimumOrder));
+    return new CouponTerms(Money.ZERO, percent, null, Money.of(minimumOrder), null);
   }
 
   private void issue(IssuedCouponId id, CouponTerms terms) {
@@ -79,7 +76,7 @@ class CouponsTest {
     issue(OTHER, off(500));
     TestOrder order = placed().withPoints(400).accepts(o -> o.payWithCoupon(OTHER, issued::get));
     assertThat(order.onBalance()).containsExactly(new Effects.Debit(2_100));
-    assertThat(order.onCoupon()).containsExactly(new Effects.UseCoupon(OTHER.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.USE);
     order.rejects(o -> o.payWithCoupon(OTHER, issued::get), new NotPayable(ID, OrderStatus.PAID));
   }
 
@@ -93,7 +90,7 @@ class CouponsTest {
     TestOrder order = placed(mugs(4), bowls(1)).withCoupon();
     assertThat(order.facts().pricing()).isEqualTo(new Pricing(5_400, 600, 0L, COUPON.value()));
     assertThat(shares(order)).containsExactly(400L, 200L);
-    assertThat(order.onCoupon()).containsExactly(new UseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.USE);
     assertThat(order.change()).isEqualTo(ChangeType.COUPON_CHANGED);
   }
 
@@ -103,8 +100,7 @@ class CouponsTest {
     issue(OTHER, off(900));
     TestOrder order = placed().withCoupon().accepts(this::applyOther);
     assertThat(order.due()).isEqualTo(2_100);
-    assertThat(order.onCoupon())
-        .containsExactly(new ReleaseCoupon(COUPON.value()), new UseCoupon(OTHER.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE, Effects.OnCoupon.USE);
   }
 
   /** Of 5,000 in goods, 1,000 and 400 are discounted, so the coupon takes 10% of 3,600. */
@@ -151,7 +147,7 @@ class CouponsTest {
     TestOrder order = placed().withCoupon().accepts(this::remove);
     assertThat(order.facts().pricing()).isEqualTo(new Pricing(3_000, 0, 0L, null));
     assertThat(shares(order)).containsExactly(0L);
-    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE);
     order.ignores(this::remove);
   }
 
@@ -231,7 +227,7 @@ class CouponsTest {
     TestOrder order = placed().withCoupon().paidByCard().shipped().takesBack(toStock(MUG, 3));
     assertThat(order.onCoupon()).isEmpty();
     order.accepts(SalesOrder::returnCoupon);
-    assertThat(order.onCoupon()).containsExactly(new RestoreCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RESTORE);
     assertThat(order.change()).isEqualTo(ChangeType.COUPON_RETURNED);
     assertThat(order.facts().pricing()).isEqualTo(new Pricing(2_400, 600, 0L, null));
     order.ignores(SalesOrder::returnCoupon);

@@ -66,7 +66,8 @@ class ExchangesTest {
             new Replace(MUG.value(), CUP.value(), 2));
     assertThat(order.facts().goods().line(NEW_LINE))
         .isEqualTo(
-            new Line(NEW_LINE, CUP.value(), new Line.Price(0, 0, 0, 0), new Units(2, 0, 0, 0, 0)));
+            new Line(
+                NEW_LINE, CUP.value(), new Line.Price(0, 0, 0, 0), new Units(2, 0, 0, 0, 0), null));
     assertThat(order.facts().goods().exchanges())
         .containsExactly(new Exchange(NEW_LINE + 1, MUG_LINE, NEW_LINE, 2, Money.of(2_000), NOW));
     assertThat(order.onBalance()).isEmpty();

@@ -40,7 +40,7 @@ class HeldTaxTest {
       List<NoteAmounts> notes = refundAtRandom(order, random, most);
       notes.add(NoteAmounts.ofCancellation(order.facts(), order.parts()));
 
-      OrderTax tax = HeldTax.of(order.facts().goods(), fee, rates, notes);
+      OrderTax tax = HeldTax.of(order.facts().goods(), fee, rates, notes, List.of());
 
       assertThat(tax.order()).as("seed %s", seed).isEqualTo(price.tax());
       assertThat(tax.order().gross().amount()).as("seed %s", seed).isEqualTo(price.payment());
@@ -103,7 +103,8 @@ class HeldTaxTest {
       notes.add(order.grants(refund).note(notes.size()));
     }
     TaxRates rates = TaxRates.percentIncluded(25).percentFor(BOWL, 10).percentForFee(20);
-    return List.copyOf(HeldTax.of(order.facts().goods(), 300, rates, notes).refunds().values());
+    return List.copyOf(
+        HeldTax.of(order.facts().goods(), 300, rates, notes, List.of()).refunds().values());
   }
 
   private static List<NoteAmounts> refundAtRandom(TestOrder order, Random random, int most) {

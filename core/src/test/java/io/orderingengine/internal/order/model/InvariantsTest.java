@@ -59,13 +59,15 @@ class InvariantsTest {
   @Test
   void balancePaysAtMostPayableAmount() {
     String statement = "0 <= balance part <= payable";
-    assertThat(brokenBy(SOUND.with(new Funding(3_001, 0, 0, 0, false)))).containsExactly(statement);
-    assertThat(brokenBy(SOUND.with(new Funding(-1, 0, 0, 0, false)))).containsExactly(statement);
+    assertThat(brokenBy(SOUND.with(new Funding(3_001, 0, 0, 0, false, RefundSplit.NONE))))
+        .containsExactly(statement);
+    assertThat(brokenBy(SOUND.with(new Funding(-1, 0, 0, 0, false, RefundSplit.NONE))))
+        .containsExactly(statement);
   }
 
   @Test
   void settledAmountIsNotNegative() {
-    assertThat(brokenBy(SOUND.with(new Funding(0, 0, -1, 0, false))))
+    assertThat(brokenBy(SOUND.with(new Funding(0, 0, -1, 0, false, RefundSplit.NONE))))
         .containsExactly("0 <= settled");
   }
 
@@ -102,7 +104,9 @@ class InvariantsTest {
   @Test
   void earlierDamageIsLeftToAudit() {
     OrderFacts damaged = SOUND.with(new Pricing(2_900, 100, 0L, null));
-    assertThat(Invariants.brokenBy(damaged, damaged.with(new Funding(0, 0, -1, 0, false))))
+    assertThat(
+            Invariants.brokenBy(
+                damaged, damaged.with(new Funding(0, 0, -1, 0, false, RefundSplit.NONE))))
         .containsExactly("0 <= settled");
   }
 

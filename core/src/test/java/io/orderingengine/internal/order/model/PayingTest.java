@@ -38,7 +38,9 @@ class PayingTest {
     TestOrder order = placed().accepts(SalesOrder::pay);
     assertThat(order.onBalance()).containsExactly(new Debit(3_000));
     assertThat(order.facts().lifecycle())
-        .isEqualTo(new Lifecycle(PAID, false, DEADLINE, null, NOW, null, Holds.NONE, null));
+        .isEqualTo(
+            new Lifecycle(
+                PAID, false, DEADLINE, null, NOW, null, Holds.NONE, null, EditStatus.NONE));
     assertThat(order.state()).isEqualTo(AWAITING_SHIPMENT);
     assertThat(order.facts().paymentStatus()).isEqualTo(PaymentStatus.PAID);
     assertThat(order.due()).isZero();

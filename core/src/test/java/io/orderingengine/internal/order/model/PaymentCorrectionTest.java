@@ -70,7 +70,8 @@ class PaymentCorrectionTest {
                 null,
                 null,
                 Holds.NONE,
-                null));
+                null,
+                EditStatus.NONE));
     assertThat(
             paid(late).at(NOW.minusSeconds(9)).accepts(correctTo(0)).facts().lifecycle().deadline())
         .isEqualTo(late);

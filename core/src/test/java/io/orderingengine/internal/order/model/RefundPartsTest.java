@@ -43,7 +43,7 @@ class RefundPartsTest {
         order.grants(reduction(MUG, 50).item(toStock(MUG, 1)).remainingFee()).note(0);
 
     assertThat(note.amount()).isEqualTo(1_450);
-    assertThat(note.itemized()).isEqualTo(1_500);
+    assertThat(note.ofLines() + note.fee()).isEqualTo(1_500);
     assertThat(note.earlierReductions().get(MUG_LINE)).isEqualTo(100);
     assertThat(note.reductions()).isEqualTo(Map.of(MUG_LINE, 50L));
     assertThat(note.fee()).isEqualTo(500);

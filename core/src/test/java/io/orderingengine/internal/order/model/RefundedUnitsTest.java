@@ -14,7 +14,8 @@ class RefundedUnitsTest {
   private static final int ORDERS = 100_000;
 
   private static Line line(long price, long quantity, long discount) {
-    return new Line(1, 1, new Line.Price(price, 0, discount, 0), new Units(quantity, 0, 0, 0, 0));
+    return new Line(
+        1, 1, new Line.Price(price, 0, discount, 0), new Units(quantity, 0, 0, 0, 0), null);
   }
 
   @Test
@@ -64,7 +65,8 @@ class RefundedUnitsTest {
     Money atMost = percent == 0 || random.nextBoolean() ? null : Money.of(fixed);
     Money minimum =
         Money.of(random.nextBoolean() ? 0 : random.nextLong(1L << random.nextInt(1, 40)));
-    return new CouponTerms(percent == 0 ? Money.of(fixed) : Money.ZERO, percent, atMost, minimum);
+    return new CouponTerms(
+        percent == 0 ? Money.of(fixed) : Money.ZERO, percent, atMost, minimum, null);
   }
 
   private static long refundAll(Line line, Random random) {

@@ -2,7 +2,6 @@ package io.orderingengine.internal.order.model;
 
 import static io.orderingengine.internal.order.model.TestOrder.BOWL;
 import static io.orderingengine.internal.order.model.TestOrder.CARD;
-import static io.orderingengine.internal.order.model.TestOrder.COUPON;
 import static io.orderingengine.internal.order.model.TestOrder.CUP;
 import static io.orderingengine.internal.order.model.TestOrder.ID;
 import static io.orderingengine.internal.order.model.TestOrder.MUG;
@@ -28,7 +27,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orderingengine.internal.order.model.Effects.Credit;
 import io.orderingengine.internal.order.model.Effects.Debit;
 import io.orderingengine.internal.order.model.Effects.Lose;
-import io.orderingengine.internal.order.model.Effects.ReleaseCoupon;
 import io.orderingengine.internal.order.model.Effects.Restock;
 import io.orderingengine.internal.order.model.Effects.ReverseSale;
 import io.orderingengine.internal.order.model.TestOrder.Pending;
@@ -125,7 +123,7 @@ class RefundsTest {
   void sharedRefundsAreProportionalAndAddUpToEachPart() {
     TestOrder order =
         placed()
-            .given(facts -> facts.with(new Funding(0, 0, 0, 0, true)))
+            .given(facts -> facts.with(new Funding(0, 0, 0, 0, true, RefundSplit.NONE)))
             .withPoints(1_000)
             .paidByCard();
     assertThat(order.refunds(1_000).onBalance()).containsExactly(new Credit(334));
@@ -138,7 +136,7 @@ class RefundsTest {
   void freeOrderHasNoRefundsToShare() {
     TestOrder order =
         placed(line(CUP, 1, Line.Price.FREE))
-            .given(facts -> facts.with(new Funding(0, 0, 0, 0, true)))
+            .given(facts -> facts.with(new Funding(0, 0, 0, 0, true, RefundSplit.NONE)))
             .accepts(SalesOrder::pay);
     assertThat(order.state()).isEqualTo(AWAITING_SHIPMENT);
     assertThat(order.takesBack(toStock(CUP, 1)).granted().amount()).isZero();
@@ -325,7 +323,7 @@ class RefundsTest {
     TestOrder order =
         placed().withCoupon().withPoints(400).invoiced().shipped().takesBack(toStock(MUG, 3));
     assertThat(order.state()).isEqualTo(OrderState.CANCELLED);
-    assertThat(order.onCoupon()).containsExactly(new ReleaseCoupon(COUPON.value()));
+    assertThat(order.onCoupon()).containsExactly(Effects.OnCoupon.RELEASE);
     assertThat(order.onBalance()).containsExactly(new Credit(400));
   }
 

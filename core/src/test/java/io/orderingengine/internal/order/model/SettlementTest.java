@@ -45,7 +45,9 @@ class SettlementTest {
     assertThat(order.due()).isEqualTo(1_000);
     order.receives(OTHER_CARD, 1_000);
     assertThat(order.facts().lifecycle())
-        .isEqualTo(new Lifecycle(PAID, false, DEADLINE, null, NOW, OTHER_CARD, Holds.NONE, null));
+        .isEqualTo(
+            new Lifecycle(
+                PAID, false, DEADLINE, null, NOW, OTHER_CARD, Holds.NONE, null, EditStatus.NONE));
     assertThat(order.pending()).isEmpty();
     assertThat(order.onBalance()).isEmpty();
   }

@@ -84,7 +84,8 @@ final class TestOrder {
   }
 
   static Line line(ProductOptionId option, long units, Line.Price price) {
-    return new Line(100 + option.value(), option.value(), price, new Units(units, 0, 0, 0, 0));
+    return new Line(
+        100 + option.value(), option.value(), price, new Units(units, 0, 0, 0, 0), null);
   }
 
   static TestOrder placed() {
@@ -106,11 +107,12 @@ final class TestOrder {
         new OrderFacts(
             ID,
             USER,
-            new Lifecycle(PLACED, false, DEADLINE, null, null, null, Holds.NONE, null),
+            new Lifecycle(
+                PLACED, false, DEADLINE, null, null, null, Holds.NONE, null, EditStatus.NONE),
             new Goods(List.of(lines), List.of(), null),
             new Pricing(total - discount, discount, 0L, null),
             new Refunds(0, 0, 0, Deduction.WAIVER),
-            new Funding(0, 0, 0, 0, false),
+            new Funding(0, 0, 0, 0, false, RefundSplit.NONE),
             Chargebacks.UNREAD),
         fee);
   }
@@ -138,7 +140,7 @@ final class TestOrder {
 
   /** Applies {@link #COUPON}, which takes 600 off. */
   TestOrder withCoupon() {
-    var terms = new CouponTerms(Money.of(600), 0, null, Money.ZERO);
+    var terms = new CouponTerms(Money.of(600), 0, null, Money.ZERO, null);
     var coupon = new CustomerCoupon(USER, false, Instant.MAX, terms, null);
     return accepts(o -> o.applyCoupon(COUPON, id -> coupon));
   }
@@ -265,9 +267,15 @@ final class TestOrder {
     Funding was = facts.funding();
     long chosen = facts.lifecycle().wasPaid() ? was.chosenBalancePart() : was.balancePart();
     var funding =
-        new Funding(was.balancePart(), chosen, was.settled(), was.held(), was.sharesRefunds());
+        new Funding(
+            was.balancePart(),
+            chosen,
+            was.settled(),
+            was.held(),
+            was.sharesRefunds(),
+            RefundSplit.NONE);
     return new SalesOrder(
-        facts.with(funding).with(next), shipments, writeOffs, openPayments, next, null);
+        facts.with(funding).with(next), shipments, writeOffs, openPayments, next, null, null);
   }
 
   void end(SalesOrder order) {
@@ -366,7 +374,8 @@ final class TestOrder {
   }
 
   GrantedRefund granted() {
-    return GrantedRefund.between(last.factsBefore(), facts, heldBeforeLast);
+    long units = last.factsBefore().goods().remainingUnits() - facts.goods().remainingUnits();
+    return GrantedRefund.between(last.factsBefore(), facts, heldBeforeLast, units);
   }
 
   /** Omits the effects on zero units. */

@@ -26,7 +26,7 @@ final class ValueSplitTest {
         .containsExactly(new ReturnedLine(MUG_LINE, 1, 1_000, 33, 3, 0));
     assertThat(order.takesBack(toStock(MUG, 1)).refundLines())
         .containsExactly(new ReturnedLine(MUG_LINE, 1, 1_000, 34, 4, 0));
-    assertThat(order.note(1).itemized()).isEqualTo(970);
+    assertThat(order.note(1).ofLines()).isEqualTo(970);
     assertThat(order.note(1).charges()).isEqualTo(4);
   }
 

@@ -2,83 +2,78 @@ package io.orderingengine.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.order.NewRefund;
+import io.orderingengine.examples.shop.HttpBrowser.Tab;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.user.UserId;
+import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.value.Money;
-import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class ChangeItemsTest extends StorefrontFixture {
+  private long paidPlate() {
+    long order = buy(plate);
+    webhook(order);
+    return order;
+  }
+
+  private Tab quote(long order, String fields) {
+    return browser.get("/store/orders/" + order + "/change?" + fields);
+  }
+
+  private Tab confirm(Tab quote) {
+    return browser.postOnly(quote.path(), quote.hiddenFields());
+  }
+
   @Test
-  void changeItemsLeavesOutRefundedUnitsAndNeedsEnoughPoints() {
-    signUp(browser, email);
+  void guestAddsAnItemFromHerCartAndPaysOnlyForThat() {
+    long order = paidPlate();
     add(lastMug, 1);
-    long paid = buy(plate);
-    UserId user = find(paid).userId();
-    engine.balances().topUp(user, Money.of(30_00)).orElseThrow();
-    assertThat(act(paid, "points").text()).contains("Change items").doesNotContain("Keep the");
-    var refunded = List.of(ReturnedItem.toStock(lastMug, 1).neverShipped());
+    Tab quote = quote(order, "units" + lastMug + "=1");
+    assertThat(quote.text()).contains("Add 1 × Last mug $9.72", "Difference, with tax $9.72");
+
+    assertThat(twice(() -> confirm(quote)))
+        .allMatch(
+            tab -> tab.text().contains("Pay $9.72") && !tab.text().contains("Nothing was changed"));
+
     engine
-        .orders()
-        .grantRefund(
-            OrderId.of(paid), NewRefund.empty().items(refunded), UUID.randomUUID().toString())
+        .payments()
+        .record(OrderId.of(order), PaymentEvent.received("more-" + order, Money.of(9_72)))
         .orElseThrow();
-
-    assertThat(act(paid, "change").text()).contains("Changing order").doesNotContain("Last mug");
-    add(plate, 2);
-    assertThat(browser.checkOut(browser.get("/store/checkout"), contact).text())
-        .contains("Nothing was changed. You do not have enough store credit.");
-    add(plate, -1);
-
-    assertThat(browser.checkOut(browser.get("/store/checkout"), contact).text())
-        .contains("This order is confirmed.", "2 × Plate");
-    assertThat(engine.balances().find(user).orElseThrow().amount()).isEqualTo(Money.of(6_24));
+    assertThat(browser.get("/store/orders/" + order).text())
+        .contains("This order is confirmed.", "1 × Plate", "1 × Last mug");
     assertThat(browser.get("/store/cart").text()).contains("Nothing yet.");
   }
 
   @Test
-  void changeDoesNotTakeGoodwillBackAndIsOnlyForOwner() {
-    signUp(browser, email);
-    long paid = buy(plate);
-    engine.balances().topUp(find(paid).userId(), Money.of(50_00)).orElseThrow();
-    act(paid, "points");
-    assertThat(shop.newBrowser().post("/store/orders/" + paid + "/change", Map.of()).status())
-        .isEqualTo(404);
-    engine.orders().refundGoodwill(OrderId.of(paid), Money.of(5_00)).orElseThrow();
-    assertThat(act(paid, "change").text()).contains("can no longer be changed");
+  void customerKeepsHerOrderOrPaysTheChangeWithCredit() {
+    long order = paidPlate();
+    engine.balances().topUp(find(order).userId(), Money.of(10_00)).orElseThrow();
+    assertThat(confirm(quote(order, "units" + plate + "=3")).text())
+        .contains("we ship your order as it was")
+        .doesNotContain("of store credit");
+    assertThat(act(order, "keep").text()).contains("This order is confirmed.");
+
+    confirm(quote(order, "units" + plate + "=2"));
+    assertThat(act(order, "points").text()).contains("This order is confirmed.");
+
+    assertThat(confirm(quote(order, "units" + plate + "=1")).text()).contains("Removed: 1 × Plate");
   }
 
   @Test
-  void changeUsesCreditOfHerGuestButIsNotOfferedForThatGuestsOrder() {
-    long asGuest = buy(plate);
-    UserId guest = find(asGuest).userId();
-    engine.balances().topUp(guest, Money.of(14_04)).orElseThrow();
-    act(asGuest, "points");
-    signUp(browser, email);
-    assertThat(browser.get("/store/orders/" + asGuest).text()).doesNotContain("Change items");
-
-    engine.balances().topUp(guest, Money.of(50_00)).orElseThrow();
-    long paid = buy(plate);
-    act(paid, "points");
-    act(paid, "change");
-    assertThat(find(buy(plate)).balanceAmount()).isEqualTo(Money.of(23_76));
+  void eachRefusalNamesTheWayOut() {
+    long order = paidPlate();
+    assertThat(quote(order, "units" + plate + "=0").text()).contains("cancel the order");
+    assertThat(quote(order, "units" + plate + "=99").text()).contains("Order fewer.");
+    Tab quote = quote(order, "units" + plate + "=2");
+    engine.catalog().changePrice(plate, Money.of(9_50)).orElseThrow();
+    assertThat(confirm(quote).text()).contains("A price has changed.");
   }
 
   @Test
-  void heldOrderCanBeChangedAndStaysOnHold() {
-    signUp(browser, email);
-    long paid = buy(plate);
-    engine.balances().topUp(find(paid).userId(), Money.of(50_00)).orElseThrow();
-    engine.orders().hold(OrderId.of(paid), "review").orElseThrow();
-    assertThat(act(paid, "points").text()).contains("Change items");
+  void strangerCannotChangeAnOrder() {
+    Tab quote = quote(paidPlate(), "units" + plate + "=2");
+    HttpBrowser stranger = shop.newBrowser();
 
-    act(paid, "change");
-    long changed = buy(plate);
-
-    assertThat(browser.get("/store/orders/" + changed).text()).contains("2 × Plate", "On hold");
+    assertThat(stranger.get(quote.path()).status()).isEqualTo(404);
+    assertThat(stranger.post(quote.path(), quote.hiddenFields()).status()).isEqualTo(404);
   }
 }

@@ -4,15 +4,18 @@ import static io.orderingengine.order.OrderState.AWAITING_PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.examples.shop.HttpBrowser.Tab;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.user.UserId;
+import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -23,7 +26,7 @@ final class StorefrontTest extends StorefrontFixture {
     engine.coupons().create(NewCoupon.percent(10, 5).externalId("TEST-SPRING")).orElseThrow();
     add(plate, 1);
     assertThat(browser.post("/store/cart/code", Map.of("code", " test-spring\u00a0")).text())
-        .contains("Code −$0.90", "Delivery $4.00", "Tax $0.97", "Total $13.07");
+        .contains("Code TEST-SPRING Remove −$0.90", "Delivery $4.00", "Tax $0.97", "Total $13.07");
     Tab checkout = signUp(browser, email);
     assertThat(checkout.html()).contains("$13.07", "value=\"" + email);
     assertThat(browser.checkOut(checkout, with("city", " ")).text()).contains("Fill in this field");
@@ -35,6 +38,23 @@ final class StorefrontTest extends StorefrontFixture {
     assertThat(browser.get("/store/orders/" + order).text()).contains("This order is confirmed.");
     assertThat(engine.orders().metadata(OrderId.of(order))).isEqualTo(contact);
     assertThat(browser.get("/store/checkout").text()).contains("Nothing yet.");
+  }
+
+  @Test
+  void codesThatCannotBeCombinedSaySoAndAreRemovedOneByOne() {
+    List<CouponId> codes =
+        Stream.of("A", "B")
+            .map(name -> NewCoupon.of(Money.of(1_00), 9).externalId(name + plate))
+            .map(coupon -> engine.coupons().create(coupon).orElseThrow().id())
+            .toList();
+    add(plate, 1);
+    browser.post("/store/cart/code", Map.of("code", "A" + plate));
+
+    assertThat(browser.post("/store/cart/code", Map.of("code", "B" + plate)).text())
+        .contains("cannot be combined")
+        .doesNotContain("Check out");
+    assertThat(browser.post("/store/cart/without", Map.of("coupon", codes.get(0))).text())
+        .contains("Code B" + plate + " Remove −$1.00", "Check out");
   }
 
   @Test

@@ -172,7 +172,12 @@ final class ExportTotalsTest {
               row.ownDiscount(),
               row.openPayments(),
               row.holds(),
-              row.termDays());
+              row.termDays(),
+              null,
+              null,
+              null,
+              null,
+              null);
       store.commit(Changes.builder().update(Table.ORDERS, row, imported).build());
       log.add("imported");
     }

@@ -6,6 +6,7 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -100,6 +101,12 @@ abstract class MoneyFormFixture {
     if (spent > 0) {
       shop.engine.balances().withdraw(ada, Money.of(spent)).orElseThrow();
     }
+    return order;
+  }
+
+  Order withPendingEdit() {
+    Order order = shop.payByCard(Checkout.by(ada).item(mug, 1), "pi_" + ++payments);
+    shop.engine.orders().edit(order.id(), NewEdit.empty().add(mug, 1), "more").orElseThrow();
     return order;
   }
 
@@ -209,6 +216,8 @@ abstract class MoneyFormFixture {
         new MoneyForm("refund-store-credit", it -> on(it.withCredit(0))),
         new MoneyForm("refund-store-credit", it -> on(it.withCredit(500))),
         new MoneyForm("exchange", MoneyFormFixture::exchange),
+        new MoneyForm("edit", it -> onItem(it.paid(), "unshipped-", "1")),
+        new MoneyForm("drop-edit", it -> on(it.withPendingEdit())),
         new MoneyForm("waive", it -> on(it.placed())),
         new MoneyForm("collect", it -> on(it.chargedBack())),
         new MoneyForm("write-off", it -> on(it.chargedBack())),

@@ -137,14 +137,4 @@ final class OrderListPageTest {
     assertThat(shop.orderPage(old)).contains(">" + replaced + "</span>");
     assertThat(shop.page("orders.csv")).contains(cancelled).doesNotContain(replaced);
   }
-
-  @Test
-  void bulkShipmentNamesASkippedOrderAsReplaced() throws Exception {
-    Checkout cart = Checkout.by(ada).item(mug, 1);
-    OrderId old = buy(cart).id();
-    String form = shop.page("act?do=ship-orders&page=" + old);
-    buy(cart.replacingEvenIfPaid(old));
-
-    assertThat(ConsoleFixture.textOf(shop.submitForm(form))).contains("|" + old + "|Replaced|");
-  }
 }

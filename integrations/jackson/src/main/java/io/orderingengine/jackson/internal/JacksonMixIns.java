@@ -23,9 +23,11 @@ import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.DelayedEvents;
 import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.Edit;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderAccount;
+import io.orderingengine.order.OrderCoupon;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
@@ -90,6 +92,7 @@ public final class JacksonMixIns {
           entry(DelayedEvents.class, DelayedEventsMixIn.class),
           entry(ProductPage.class, ProductPageMixIn.class),
           entry(ProductMatch.class, ProductMatchMixIn.class),
+          entry(Edit.class, EditMixIn.class),
           entry(OrderDetails.class, OrderDetailsMixIn.class),
           entry(TaxTotals.class, TaxTotalsMixIn.class),
           entry(SalesFigures.class, SalesFiguresMixIn.class),
@@ -297,6 +300,11 @@ public final class JacksonMixIns {
     abstract Money lowestPrice();
   }
 
+  private abstract static class EditMixIn {
+    @JsonProperty(access = READ_ONLY)
+    abstract Money difference();
+  }
+
   private abstract static class OrderDetailsMixIn {
     @JsonProperty
     abstract Order order();
@@ -327,6 +335,12 @@ public final class JacksonMixIns {
 
     @JsonProperty
     abstract List<OrderReason> reasons();
+
+    @JsonProperty
+    abstract List<Edit> edits();
+
+    @JsonProperty
+    abstract List<OrderCoupon> coupons();
   }
 
   /** The names of {@code ConstructorProperties} are implicit, so a naming strategy renames them. */

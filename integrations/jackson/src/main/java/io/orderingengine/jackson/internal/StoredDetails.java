@@ -1,8 +1,11 @@
 package io.orderingengine.jackson.internal;
 
+import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.CreditNote;
+import io.orderingengine.order.Edit;
 import io.orderingengine.order.Exchange;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderCoupon;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderLine;
@@ -15,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON of {@link OrderDetails}, whose lines can lack their remaining quantity. */
+/**
+ * The JSON of {@link OrderDetails}, which can lack its edits and coupons, and its lines their
+ * remaining quantity.
+ */
 public record StoredDetails(
     Order order,
     List<OrderLine> lines,
@@ -26,7 +32,9 @@ public record StoredDetails(
     List<CreditNote> creditNotes,
     Money refundableFee,
     @Nullable OrderId successor,
-    List<OrderReason> reasons) {
+    List<OrderReason> reasons,
+    @Nullable List<Edit> edits,
+    @Nullable List<OrderCoupon> coupons) {
 
   /** Returns the details, with the missing quantities taken from the order. */
   public OrderDetails toDetails() {
@@ -40,7 +48,14 @@ public record StoredDetails(
         creditNotes,
         refundableFee,
         successor,
-        reasons);
+        reasons,
+        edits == null ? List.of() : edits,
+        coupons == null ? onlyCoupon() : coupons);
+  }
+
+  private List<OrderCoupon> onlyCoupon() {
+    IssuedCouponId id = order.issuedCouponId();
+    return id == null ? List.of() : List.of(new OrderCoupon(id, null, null));
   }
 
   private OrderLine completed(OrderLine line) {

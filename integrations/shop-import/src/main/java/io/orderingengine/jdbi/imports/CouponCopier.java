@@ -104,7 +104,8 @@ record CouponCopier(
             isFixed || highest <= 0 ? null : highest,
             minimum,
             end,
-            null)
+            null,
+            /* stackLevel= */ null)
         .validFor(
             days > 0 ? Duration.ofDays(days) : end == null ? NewCoupon.DEFAULT_VALIDITY : null);
   }

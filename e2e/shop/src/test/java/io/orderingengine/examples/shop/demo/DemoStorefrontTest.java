@@ -85,7 +85,7 @@ final class DemoStorefrontTest {
   void visitorsCartSurvivesLoginAndBecomesOrderWithAddress() {
     add(lastMug);
     assertThat(enter("WELCOME").text())
-        .contains("Code −$5.00", "Delivery $4.00", "Tax $2.32", "Total $31.32");
+        .contains("Code WELCOME Remove −$5.00", "Delivery $4.00", "Tax $2.32", "Total $31.32");
     Tab checkout = logIn();
     assertThat(checkout.text()).contains("Total $31.32").doesNotContain("Log in");
     assertThat(browser.checkOut(checkout, with("city", " ")).text()).contains("Fill in this field");
@@ -119,7 +119,7 @@ final class DemoStorefrontTest {
     add(plate);
     assertThat(enter("SCHOOL").text()).contains("Your code is for other products.");
     var pencils = engine.catalog().findOptionByExternalId("PENCILS-SET-OF-6").orElseThrow();
-    assertThat(add(pencils.id()).text()).contains("Code −$1.00", "Total $18.24");
+    assertThat(add(pencils.id()).text()).contains("Code SCHOOL Remove −$1.00", "Total $18.24");
   }
 
   @Test
@@ -220,23 +220,6 @@ final class DemoStorefrontTest {
     assertThat(List.of(payByCard(order), payment.join()))
         .allMatch(tab -> tab.text().contains("Thank you!"));
     assertThat(engine.payments().history(order)).hasSize(1);
-  }
-
-  @Test
-  void orderPaidWithPointsIsChanged() {
-    logIn();
-    OrderId paid = buy(lastMug);
-    assertThat(act(paid, "points").text()).contains("Change items");
-    assertThat(act(paid, "change").text()).contains("Changing order " + paid);
-    assertThat(browser.post("/store/cart/empty", Map.of()).text()).contains("Nothing yet.");
-
-    act(paid, "change");
-    OrderId changed = buy(plate);
-    assertThat(myOrders().text())
-        .contains("Order " + changed + " $46.44")
-        .doesNotContain("is cancelled");
-    assertThat(browser.get("/store/orders?cancelled=true").text())
-        .contains("Order " + paid + " $36.72 Replaced");
   }
 
   @Test

@@ -159,6 +159,60 @@ final class StorefrontInBrowserTest {
     assertThat(visit.engine().audit().drifts()).isEmpty();
   }
 
+  @Test
+  void guestChangesHerSizeAndPaysTheDifference() throws IOException {
+    visit.browser.get(visit.browser.getCurrentUrl().replaceFirst("/[^/]*$", "/store?q=pocket"));
+    click("#products a", "POCKET-T-SHIRT-XL");
+    visit.click(".size:last-child");
+    click("#add", "Pocket T-shirt, XL");
+    click("#to-checkout", "Delivery address");
+    ADDRESS.forEach((name, text) -> visit.find("main [name=" + name + "]").sendKeys(text));
+    click("#place", "We hold your items");
+    payByCard();
+
+    click("#change-items", "Show the difference");
+    visit.browser.executeScript(
+        "document.querySelectorAll('.units input').forEach((field, i) => field.value = i == 0 ? 2 : 0)");
+    click("#show-difference", "Remove 1 × Pocket T-shirt, XL");
+    look("change");
+    click("#confirm-change", "we ship your order as it was");
+    look("change-unpaid");
+    payByCard();
+
+    await("Removed: 1 × Pocket T-shirt, XL");
+    look("changed");
+  }
+
+  @Test
+  void guestCombinesTwoCodesAndRemovesOne() throws IOException {
+    visit.browser.get(visit.browser.getCurrentUrl().replaceFirst("/[^/]*$", "/store?q=pocket"));
+    click("#products a", "POCKET-T-SHIRT-XL");
+    visit.click(".size:last-child");
+    click("#add", "Pocket T-shirt, XL");
+    visit.find("[name=code]").sendKeys("welcome");
+    click("#apply", "Code WELCOME");
+    visit.find("[name=code]").sendKeys("school");
+    click("#apply", "Your code is for other products.");
+    look("code-problem");
+
+    visit.browser.get(visit.browser.getCurrentUrl().replaceFirst("/cart$", "?q=pencils"));
+    click("#products a", "Pencils");
+    click("#add", "−$1.00");
+    await("−$5.00");
+    look("two-codes");
+    visit.click("[aria-label='Remove SCHOOL']");
+    visit.until(
+        "one code is left", () -> visit.browser.findElements(By.cssSelector(".code")).size() == 1);
+  }
+
+  private void payByCard() {
+    visit.click("#pay");
+    visit.until(
+        "the provider's page is open",
+        () -> visit.browser.getCurrentUrl().contains("/demo/payments/"));
+    click("#card", "This order is confirmed.");
+  }
+
   /** Maintenance runs in the background, and closes the payment page that she has left. */
   @Test
   void customerBuysAndPaysAfterCorrectionAndSeesWhichRefundHasLeft() throws IOException {

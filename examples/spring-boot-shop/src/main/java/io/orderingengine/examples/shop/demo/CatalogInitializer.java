@@ -5,9 +5,11 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.Coupon;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import jakarta.annotation.PostConstruct;
 import java.util.List;
 import java.util.Locale;
@@ -76,14 +78,22 @@ final class CatalogInitializer {
     addPreOrder();
 
     NewCoupon coupon = NewCoupon.of(cents(5_00), 100).minimumOrder(cents(10_00));
-    couponId = create(coupon, COUPON);
+    couponId = create(coupon, 2, COUPON);
     NewCoupon school = NewCoupon.percent(20, 100).forProducts(List.of(notebook.id(), pencils.id()));
-    create(school, SCHOOL);
+    create(school, 1, SCHOOL);
   }
 
-  /** Creates a code in lower case, as existing databases have it, and changes it to upper case. */
-  private CouponId create(NewCoupon coupon, String code) {
-    CouponId id = engine.coupons().create(coupon.externalId(code), code).orElseThrow().id();
+  /**
+   * Creates a code in lower case, as existing databases have it, and changes it to upper case. If
+   * such a database has the code without a level, it keeps that one.
+   */
+  private CouponId create(NewCoupon coupon, int level, String code) {
+    NewCoupon named = coupon.externalId(code);
+    Outcome<Coupon> stackable = engine.coupons().create(named.stackLevel(level), code);
+    CouponId id =
+        (stackable.isAccepted() ? stackable : engine.coupons().create(named, code))
+            .orElseThrow()
+            .id();
     if (code.equals(engine.coupons().find(id).orElseThrow().externalId())) {
       // A rejection means that an operator has given this code to another coupon.
       var unused = engine.coupons().changeExternalId(id, code.toUpperCase(Locale.ROOT));

@@ -50,6 +50,10 @@ final class OrderMails implements OrderingEventHandler {
         }
       }
       case ORDER_REOPENED -> send(event, "awaits payment again. We had confirmed it by mistake.");
+      case ORDER_EDIT_PENDING ->
+          send(event, "has a change that awaits your payment. See My orders.");
+      case ORDER_EDITED -> send(event, "has been changed.");
+      case ORDER_EDIT_DROPPED -> send(event, "stays as it was, without the unpaid change.");
       case ORDER_METADATA_CHANGED -> send(event, "now goes to {address}.");
       case ORDER_CANCELLED -> {
         if (event.subtype() != EventSubtype.REPLACED) {

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Changes the cart's items and its code. */
+/** Changes the cart's items and its codes. */
 @PageController
 @RequestMapping("/store/cart")
 final class CartController {
@@ -42,12 +42,17 @@ final class CartController {
     return CART;
   }
 
-  /** Sets the cart's code. A blank code removes it. */
+  /** Adds a code. The cart's page tells if it cannot be combined with another. */
   @PostMapping("/code")
   String enterCode(@RequestParam(defaultValue = "") String code) {
-    String typed = SearchText.trim(code);
-    visit.changeCart(
-        cart -> typed.isEmpty() ? cart.removeCoupon() : cart.claimCoupon(coupon(typed)));
+    CouponId coupon = coupon(SearchText.trim(code));
+    visit.changeCart(cart -> cart.addClaimedCoupon(coupon));
+    return CART;
+  }
+
+  @PostMapping("/without")
+  String removeCode(@RequestParam CouponId coupon) {
+    visit.changeCart(cart -> cart.removeClaimedCoupon(coupon));
     return CART;
   }
 
@@ -64,7 +69,7 @@ final class CartController {
   @PostMapping("/empty")
   String empty() {
     if (visit.cart().placed().isEmpty()) {
-      visit.startCart(Checkout.byVisitor());
+      visit.startCart();
     } else {
       visit.changeCart(CartController::withoutItems);
     }

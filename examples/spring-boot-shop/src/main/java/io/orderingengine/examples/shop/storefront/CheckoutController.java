@@ -1,6 +1,8 @@
 package io.orderingengine.examples.shop.storefront;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.coupon.Coupon;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.examples.shop.checkout.Cart;
 import io.orderingengine.examples.shop.checkout.CheckoutFlow;
 import io.orderingengine.examples.shop.checkout.OrderForm;
@@ -9,12 +11,16 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.Quote;
+import io.orderingengine.order.QuoteCoupon;
 import io.orderingengine.user.User;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
+import io.orderingengine.value.Rejection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -73,7 +79,18 @@ final class CheckoutController {
   private void quote(Checkout checkout, Model model) {
     Quote quote = engine.orders().quotePlace(checkout);
     model.addAttribute("checkout", checkout).addAttribute("quote", quote);
+    model.addAttribute("codes", quote.coupons().stream().map(this::code).toList());
     model.addAttribute("tax", quote.tax()).addAttribute("problems", problems.of(quote));
+  }
+
+  /** A code of the cart, with its discount or its problem. */
+  public record Code(CouponId id, String name, Money discount, @Nullable String problem) {}
+
+  private Code code(QuoteCoupon coupon) {
+    CouponId id = Objects.requireNonNull(coupon.couponId());
+    String name = engine.coupons().find(id).map(Coupon::externalId).orElse("Code");
+    Rejection problem = coupon.problem();
+    return new Code(id, name, coupon.discount(), problem == null ? null : problems.text(problem));
   }
 
   /** Returns the contact of the order to replace, or else of the latest order or the account. */

@@ -15,6 +15,8 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Edit;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderId;
@@ -27,6 +29,8 @@ import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.Position;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,6 +39,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
@@ -47,6 +52,9 @@ import org.springframework.web.server.ResponseStatusException;
 @Component
 public final class MyOrders {
   static final PageRequest FIRST_PAGE = PageRequest.newestFirst(10);
+
+  private static final DateTimeFormatter DEADLINE =
+      DateTimeFormatter.ofPattern("MMM d, HH:mm 'UTC'", Locale.US).withZone(ZoneOffset.UTC);
 
   /** A replaced order is a cancelled order, so this query leaves it out before the paging. */
   private static final OrderQuery CURRENT =
@@ -108,6 +116,24 @@ public final class MyOrders {
   /** Returns the delivery address in one line. Templates call it as {@code @myOrders}. */
   public String address(OrderDetails details) {
     return Contact.of(details.metadata()).line();
+  }
+
+  /** Names the units that an edit removes. */
+  public String removed(Edit edit, Order order) {
+    Map<ProductOptionId, String> names = new HashMap<>();
+    order.items().forEach(item -> names.put(item.optionId(), String.valueOf(item.name())));
+    return edit.removed().stream()
+        .map(units -> units.quantity() + " × " + names.get(units.optionId()))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Returns the payment deadline in UTC, because the server does not know the customer's zone. */
+  public String deadline(Order order) {
+    return DEADLINE.format(Objects.requireNonNull(order.expiresAt()));
+  }
+
+  void dropEdit(Order order) {
+    engine.orders().dropEdit(order.id()).orElseThrow();
   }
 
   /**

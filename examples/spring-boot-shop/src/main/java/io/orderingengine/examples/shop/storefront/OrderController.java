@@ -113,6 +113,13 @@ final class OrderController {
     return ORDER;
   }
 
+  /** Gives up a change that the customer or the staff have made, and that is not paid. */
+  @PostMapping("/{id}/keep")
+  String dropEdit(@PathVariable OrderId id) {
+    orders.dropEdit(find(id));
+    return ORDER;
+  }
+
   @PostMapping("/{id}/address")
   String changeAddress(@PathVariable OrderId id, @RequestParam Map<String, String> fields) {
     Order order = find(id);

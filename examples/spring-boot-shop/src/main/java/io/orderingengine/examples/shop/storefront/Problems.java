@@ -7,6 +7,7 @@ import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.BelowMinimumOrder;
 import io.orderingengine.examples.shop.payment.PaymentUnavailableException;
+import io.orderingengine.order.NotEditable;
 import io.orderingengine.order.Quote;
 import io.orderingengine.value.RejectedException;
 import io.orderingengine.value.Rejection;
@@ -24,8 +25,13 @@ final class Problems {
     this.amounts = amounts;
   }
 
+  /** Leaves out the problems of codes, which stand beside those codes. */
   List<String> of(Quote quote) {
-    return quote.problems().stream().map(this::text).toList();
+    return quote.problems().stream()
+        .filter(
+            problem -> quote.coupons().stream().noneMatch(code -> problem.equals(code.problem())))
+        .map(this::text)
+        .toList();
   }
 
   String of(RuntimeException failure) {
@@ -40,7 +46,19 @@ final class Problems {
         : "Nothing was changed. Check what you have entered.";
   }
 
-  private String text(Rejection reason) {
+  /** Explains why an order cannot get other items. */
+  String ofEdit(Rejection reason) {
+    if (reason instanceof NotEditable edit && edit.cause() == NotEditable.Cause.NO_UNITS_LEFT) {
+      return "To remove everything, cancel the order. We then also refund the delivery.";
+    }
+    return switch (reason.code()) {
+      case "NOT_EDITABLE", "UPGRADE_NOT_FINISHED" -> "This order cannot be changed now.";
+      case "PAYMENT_AMOUNT_CHANGED" -> "A price has changed. Check your change again.";
+      default -> text(reason).replace(" Remove it from your cart.", "");
+    };
+  }
+
+  String text(Rejection reason) {
     if (reason instanceof OutOfStock stock) {
       String item = name(stock.optionId());
       return stock.available() == 0
@@ -56,6 +74,8 @@ final class Problems {
     return switch (reason.code()) {
       case "COUPON_SOLD_OUT", "COUPON_NOT_OPEN", "COUPON_EXPIRED" ->
           "Your code is no longer valid. Remove it to go on.";
+      case "COUPON_NOT_STACKABLE" ->
+          "This code cannot be combined with another of yours. Remove one.";
       case "COUPON_ALREADY_USED" -> "You have used this code already. Remove it to go on.";
       case "COUPON_NOT_APPLICABLE" ->
           "Your code is for other products. Add one of them, or remove the code.";

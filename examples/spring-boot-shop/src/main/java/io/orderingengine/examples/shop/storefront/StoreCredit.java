@@ -32,9 +32,12 @@ public final class StoreCredit {
     return sum(visit.ownUsers());
   }
 
-  /** Returns the part of the amount due that credit can pay. */
+  /**
+   * Returns the part of the amount due that credit can pay. For a change, that is all or nothing.
+   */
   public Money usableFor(Order order) {
-    return min(order.toPay(), sum(payers(order)));
+    Money part = min(order.toPay(), sum(payers(order)));
+    return order.hasPendingEdit() && !part.equals(order.toPay()) ? Money.ZERO : part;
   }
 
   /**
@@ -42,7 +45,7 @@ public final class StoreCredit {
    */
   void pay(Order order) {
     List<UserId> payers = payers(order);
-    if (order.state() != OrderState.AWAITING_PAYMENT || payers.isEmpty()) {
+    if (order.state() != OrderState.AWAITING_PAYMENT || !usableFor(order).isPositive()) {
       return;
     }
     fill(order.userId(), order.toPay(), payers);
@@ -50,7 +53,6 @@ public final class StoreCredit {
     if (!part.isPositive()) {
       return;
     }
-    // Unlike orders().pay, collect keeps what a card has already paid.
     String key = "credit-" + order.id() + "-" + order.version();
     Outcome<Order> outcome = engine.payments().collect(order.id(), part, key);
     Rejection reason = outcome.rejection().orElse(null);

@@ -96,8 +96,8 @@ public final class Visit {
   }
 
   /** Starts another purchase. An unpaid order of the old cart stays until it expires. */
-  void startCart(Checkout checkout) {
-    save(saved().restart().with(checkout));
+  void startCart() {
+    save(saved().restart());
   }
 
   /** Returns the number of units for the page's header, without a query. */

@@ -72,9 +72,7 @@ record Owner(Path folder) {
     Files.delete(folder.resolve(JAVA + "storefront/ChangeItemsController.java"));
     Files.delete(folder.resolve(JAVA.replace("main", "test") + "ChangeItemsTest.java"));
     Files.delete(folder.resolve(TEMPLATES + "change-items.html"));
-    for (String page : List.of("cart", "checkout", "order")) {
-      edit(TEMPLATES + page + ".html", ".*change-items ::.*", "");
-    }
+    edit(TEMPLATES + "order.html", ".*change-items ::.*", "");
   }
 
   private void renamePackage() throws IOException {

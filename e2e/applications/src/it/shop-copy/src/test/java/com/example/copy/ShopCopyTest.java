@@ -117,7 +117,7 @@ final class ShopCopyTest {
             () -> // the runner may not have created the code yet
             assertThat(returningVisitor.post("/store/cart/code", Map.of("code", "spring")).text())
                     .contains(
-                        "Items €40.00 Code −€3.50 Discount −€5.00 Delivery €4.90 Total €36.40 Included tax €5.81"));
+                        "Items €40.00 Code SPRING Remove −€3.50 Discount −€5.00 Delivery €4.90 Total €36.40 Included tax €5.81"));
     assertThat(returningVisitor.checkOut(returningVisitor.get("/store/checkout"), CONTACT).text())
         .contains("Fragile Discount −€8.50 Delivery 19% €4.90 Total €36.40 Included tax €5.81");
   }
@@ -151,6 +151,23 @@ final class ShopCopyTest {
 
     assertThat(browser.get("/store/orders/" + order).text()).contains("This order is confirmed.");
     assertThat(browser.get("/store/cart").text()).contains("Nothing yet.");
+  }
+
+  @Test
+  void customerPaysOnlyTheDifferenceOfAnEdit() {
+    long order = order(browser);
+    STRIPE.complete(act(browser, order, "pay").path(), "succeeded");
+    assertThat(browser.get("/store/orders/" + order).text()).contains("This order is confirmed.");
+    HttpBrowser staff = HttpBrowser.of(address);
+    logIn(staff, "staff", "secret");
+    staff.post("/ordering-engine/act", Map.of("do", "edit", "id", order, "fee", "3.00"));
+    assertThat(browser.get("/store/orders/" + order).text()).contains("Pay €3.00");
+
+    String payment = STRIPE.complete(act(browser, order, "pay").path(), "succeeded");
+
+    assertThat(STRIPE.get(payment, "amount")).isEqualTo(3_00L);
+    assertThat(browser.get("/store/orders/" + order).text())
+        .contains("This order is confirmed.", "Received €14.90");
   }
 
   @Test

@@ -22,6 +22,20 @@ record ActionForm(Message title, PageContext context) {
   private static final String PREVIEW = "preview";
   private static final Map<String, String> TO_PREVIEW = Map.of("formaction", "act?preview=true");
 
+  /** The texts around the total of a form that shows it beside the inputs. */
+  private record Summary(Message heading, Message hint, Message button) {}
+
+  private static final Summary REFUND =
+      new Summary(Message.REFUND_LINES, Message.REVIEW_FIRST, Message.REVIEW_REFUND);
+  private static final Map<Message, Summary> SUMMARIES =
+      Map.of(
+          Message.REFUND_ITEMS,
+          REFUND,
+          Message.REFUND_ORDER,
+          REFUND,
+          Message.EDIT_ORDER,
+          new Summary(Message.EDIT_QUOTE, Message.EDIT_REVIEW_FIRST, Message.REVIEW_EDIT));
+
   /** The fields that the operator does not edit. */
   private static final Set<String> CONTROL_FIELDS =
       Set.of(
@@ -31,6 +45,7 @@ record ActionForm(Message title, PageContext context) {
           PREVIEW,
           PageContext.KEY,
           PageContext.PRESSED,
+          PageContext.DIFFERENCE,
           LocalizedHtml.CONFIRMED);
 
   /**
@@ -103,7 +118,7 @@ record ActionForm(Message title, PageContext context) {
     fields.put(REVIEWED, action.review().text());
     fields.put(ENTERED, digestOfInputs());
     Html content =
-        title == Message.REFUND_ITEMS || title == Message.REFUND_ORDER
+        SUMMARIES.containsKey(title)
             ? withSummary(action)
             : tag(
                 "div",
@@ -124,15 +139,19 @@ record ActionForm(Message title, PageContext context) {
         tag("div", action.target().facts(), action.inputs()),
         tag(
             "aside",
-            tag("h3", context.translate(Message.REFUND_LINES)),
-            isReviewed ? review.render() : html.hint(Message.REVIEW_FIRST),
+            tag("h3", context.translate(summary().heading)),
+            isReviewed ? review.render() : html.hint(summary().hint),
             isReviewed
                 ? buttons(action)
                 : html.buttons(
-                    Message.REVIEW_REFUND,
+                    summary().button,
                     TO_PREVIEW,
-                    context.translate(Message.REVIEW_REFUND),
+                    context.translate(summary().button),
                     back(action))));
+  }
+
+  private Summary summary() {
+    return SUMMARIES.getOrDefault(title, REFUND);
   }
 
   /** After an edit, console.js gives a button that pays the label in {@code data-review}. */
@@ -141,7 +160,7 @@ record ActionForm(Message title, PageContext context) {
     return new LocalizedHtml(context)
         .buttons(
             title,
-            pays ? Map.of("data-review", context.translate(Message.REVIEW_REFUND)) : Map.of(),
+            pays ? Map.of("data-review", context.translate(summary().button)) : Map.of(),
             context.translate(title) + (pays ? ": " + action.payout() : ""),
             back(action));
   }

@@ -79,6 +79,7 @@ public record CouponView(OrderingEngine engine, LocalizedHtml html, Clock clock)
         Message.MAX_DISCOUNT, terms.atMost(),
         Message.APPLIES_TO, scope(products),
         Message.MINIMUM_ORDER, MoneyFormat.nullIfZero(terms.minimumOrder()),
+        Message.STACK_LEVEL, terms.stackLevel(),
         Message.LEFT, remainingQuantity(coupon),
         Message.ISSUED, coupon.openingQuantity() - coupon.remaining(),
         Message.EXPIRES, endDate(coupon),

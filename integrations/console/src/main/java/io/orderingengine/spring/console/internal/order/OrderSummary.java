@@ -108,6 +108,9 @@ public record OrderSummary(
     if (!order.toPay().isPositive()) {
       return state;
     }
+    if (order.hasPendingEdit()) {
+      return tag("span", state, " ", StatusBadge.NOTICE.of(Message.EDIT_UNPAID, context));
+    }
     if (order.status() == OrderStatus.PLACED && OrderStates.held(order).isPositive()) {
       boolean isShipped = order.state() == OrderState.SHIPPED_UNPAID;
       return tag(

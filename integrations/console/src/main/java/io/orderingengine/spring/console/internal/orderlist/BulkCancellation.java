@@ -2,6 +2,7 @@ package io.orderingengine.spring.console.internal.orderlist;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
@@ -36,6 +37,11 @@ record BulkCancellation(OrderingEngine engine, Clock clock, PageContext context)
     selected.orders().stream()
         .filter(BulkCancellation::isPartlyShipped)
         .forEach(order -> leftOut.put(order, Message.LEFT_OUT_PARTLY_SHIPPED));
+    if (context.parameter("state").equals(OrderState.AWAITING_PAYMENT.name())) {
+      selected.orders().stream()
+          .filter(Order::hasPendingEdit)
+          .forEach(order -> leftOut.put(order, Message.LEFT_OUT_EDIT_PENDING));
+    }
     return wholeOrders()
         .review(
             selected,

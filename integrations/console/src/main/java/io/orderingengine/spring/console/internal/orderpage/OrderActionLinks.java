@@ -19,6 +19,7 @@ import io.orderingengine.spring.console.internal.orderaction.CorrectPaymentActio
 import io.orderingengine.spring.console.internal.orderaction.ExchangeAction;
 import io.orderingengine.spring.console.internal.orderaction.HoldActions;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.orderedit.EditActions;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.refund.RefundForm;
 import io.orderingengine.spring.console.internal.refund.StoreCreditAction;
@@ -79,7 +80,7 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
     if (order.state() == OrderState.ON_HOLD) {
       return List.of();
     }
-    if (books.account().outstanding().isPositive()) {
+    if (order.hasPendingEdit() || books.account().outstanding().isPositive()) {
       return order.status() == OrderStatus.PLACED
           ? List.of("confirm")
           : List.of("collect", "confirm");
@@ -108,6 +109,8 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
         Message.RECORD_PAYMENT);
     add(all, new AmountDueActions(form).offersCollection(), "collect", Message.COLLECT);
     add(all, preview.acceptUnpaid().isOffered(), "accept", Message.ACCEPT_UNPAID);
+    add(all, order.hasPendingEdit(), EditActions.DROP, Message.DROP_EDIT);
+    add(all, OrderStates.canEdit(order), EditActions.EDIT, Message.EDIT_ORDER);
     add(all, new RefundForm(form).isOffered(), "refund-items", Message.REFUND_ITEMS);
     add(all, isOffered(new ExchangeAction(form).preview()), "exchange", Message.EXCHANGE);
 

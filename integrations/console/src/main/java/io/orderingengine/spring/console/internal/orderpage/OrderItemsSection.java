@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.order.Edit;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderStatus;
@@ -13,6 +14,7 @@ import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.orderedit.EditLines;
 import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Renders an order's items with what has happened to their units, and then its shipments. */
 record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable ReceiptTax tax) {
-  Html render(List<Shipment> shipments) {
+  Html render(List<Shipment> shipments, List<Edit> edits) {
     List<OrderItem> all = form.order().items();
     Map<ProductOptionId, ProductOption> options =
         new BatchReads(form.engine())
@@ -48,6 +50,7 @@ record OrderItemsSection(OrderForm form, DisplayedItems items, @Nullable Receipt
             all.stream()
                 .map(item -> item(item, options.get(item.optionId()), waitingOf(item, waiting)))
                 .toList()),
+        EditLines.section(form, edits),
         shipments.isEmpty() ? null : tag("h3", translate(Message.SHIPMENTS)),
         shipments.isEmpty() ? null : tag("ul", shipments.stream().map(this::shipment).toList()));
   }

@@ -13,6 +13,7 @@ import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.OrderSummary;
 import io.orderingengine.spring.console.internal.orderaction.HoldActions;
 import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
+import io.orderingengine.spring.console.internal.orderedit.EditLines;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -54,19 +55,22 @@ public record OrderView(
             summary.status(),
             subtitle(),
             summary.successor(),
+            EditLines.notice(form, details.edits()),
             summary.openPaymentWarning(),
             new HoldActions(form).notices(),
             new OrderActionLinks(form, summary.books(), summary.steps()).render()),
-        new OrderItemsSection(form, summary.items(), tax).render(details.shipments()),
+        new OrderItemsSection(form, summary.items(), tax)
+            .render(details.shipments(), details.edits()),
         new MetadataAction(form).section(details.metadata()),
-        new OrderReceipt(form, summary.books().account(), summary.steps(), tax)
-            .section(details.creditNotes()),
+        new OrderReceipt(form, summary.books().account(), summary.steps(), tax).section(details),
         summary.history());
   }
 
   private Html subtitle() {
     boolean expires =
-        order.state() == OrderState.AWAITING_PAYMENT && summary.openPayments().isEmpty();
+        order.state() == OrderState.AWAITING_PAYMENT
+            && !order.hasPendingEdit()
+            && summary.openPayments().isEmpty();
     Optional<User> customer = engine.users().find(order.userId());
     return html.definitionList(
         Message.CUSTOMER,

@@ -2,8 +2,11 @@ package io.orderingengine.spring.console.internal.overview;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderDetails;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spring.console.internal.page.EntityType;
@@ -11,12 +14,16 @@ import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Analyzes the newest orders to find each option's current sales rate, and to detect a surge of
@@ -49,11 +56,18 @@ public final class RecentOrderAnalyzer {
   private final OrderingEngine engine;
   private final Clock clock;
 
-  /** A cache that maps the id of an issued coupon to the id of its coupon definition. */
-  private final Map<Long, Long> coupons =
+  /** An order, and its first coupon, which can change while it is unpaid. */
+  private record CouponUse(OrderId order, @Nullable IssuedCouponId first) {
+    CouponUse(Order order) {
+      this(order.id(), order.issuedCouponId());
+    }
+  }
+
+  /** A cache of the campaigns of each order's coupons. */
+  private final Map<CouponUse, List<Long>> coupons =
       new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Long> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<CouponUse, List<Long>> eldest) {
           return size() > MAX_CACHED_COUPONS;
         }
       };
@@ -125,7 +139,7 @@ public final class RecentOrderAnalyzer {
         Duration.ofSeconds(seconds),
         Stream.concat(
                 surges(EntityType.OPTION, RecentOrderAnalyzer::options, recent, earlier),
-                surges(EntityType.COUPON, this::coupon, recent, earlier))
+                surges(EntityType.COUPON, campaigns(all), recent, earlier))
             .toList(),
         count(lastHour, RecentOrderAnalyzer::options));
   }
@@ -176,22 +190,34 @@ public final class RecentOrderAnalyzer {
         .collect(Collectors.groupingBy(id -> id, Collectors.counting()));
   }
 
-  private Stream<Long> coupon(Order order) {
-    IssuedCouponId issued = order.issuedCouponId();
-    if (issued == null) {
-      return Stream.empty();
-    }
+  /** Returns the campaigns of these orders. Reads those that are not cached with one call. */
+  private Function<Order, Stream<Long>> campaigns(List<Order> orders) {
+    Map<OrderId, List<Long>> found = new HashMap<>();
+    List<OrderId> missing = new ArrayList<>();
     synchronized (coupons) {
-      Long cached = coupons.get(issued.value());
-      if (cached != null) {
-        return Stream.of(cached);
+      for (Order order : orders) {
+        List<Long> cached =
+            order.issuedCouponId() == null ? List.of() : coupons.get(new CouponUse(order));
+        if (cached == null) {
+          missing.add(order.id());
+        } else {
+          found.put(order.id(), cached);
+        }
       }
     }
-    List<Long> found =
-        engine.coupons().findIssued(issued).stream().map(each -> each.couponId().value()).toList();
-    synchronized (coupons) {
-      found.forEach(id -> coupons.put(issued.value(), id));
+    Collection<OrderDetails> read =
+        missing.isEmpty() ? List.of() : engine.orders().details(missing).values();
+    for (OrderDetails details : read) {
+      List<Long> ids =
+          details.coupons().stream()
+              .flatMap(each -> Stream.ofNullable(each.couponId()))
+              .map(CouponId::value)
+              .toList();
+      found.put(details.order().id(), ids);
+      synchronized (coupons) {
+        coupons.put(new CouponUse(details.order()), ids);
+      }
     }
-    return found.stream();
+    return order -> found.getOrDefault(order.id(), List.of()).stream();
   }
 }

@@ -250,12 +250,18 @@ public record LocalizedHtml(PageContext context) {
 
   /** Renders an amount input for a table row. */
   public Html amount(String name, String label) {
+    return cell(name, label, Map.of("inputmode", "decimal"));
+  }
+
+  /** Renders an input for a table row that starts empty. */
+  public Html cell(String name, String label, Map<String, ?> attributes) {
     return tag(
         "span",
         input(
             "input",
             name,
-            Map.of("value", context.parameter(name), "inputmode", "decimal", "aria-label", label)));
+            Map.of("value", context.parameter(name), "aria-label", label),
+            attributes));
   }
 
   /** Renders the input for the operator's note, which {@link PageContext#note} reads. */

@@ -3,6 +3,7 @@ package io.orderingengine.spring.console.internal.page;
 import io.orderingengine.exception.DamagedRowException;
 import io.orderingengine.exception.OutcomeUnknownException;
 import io.orderingengine.exception.StoreException;
+import io.orderingengine.order.NotEditable;
 import io.orderingengine.order.NotWaivable;
 import io.orderingengine.order.TooMuchRefunded;
 import io.orderingengine.payment.ConflictingPaymentEvent;
@@ -57,6 +58,10 @@ public record PageContext(
   static final int MAX_NOTE = 200;
   public static final String SEEN = "seen";
   public static final String KEY = "key";
+
+  /** The field with the difference that the quote of an edit has shown. */
+  public static final String DIFFERENCE = "difference";
+
   public static final String PRESSED = "pressed";
 
   public PageContext(
@@ -274,6 +279,9 @@ public record PageContext(
           Message.REFERENCE_DIFFERS,
           conflict.event().paymentId(),
           format(conflict.recordedAmount()));
+    }
+    if (rejection instanceof NotEditable edit) {
+      return Message.label("NotEditable", edit.cause().name(), language);
     }
     if (rejection instanceof ExternalIdTaken taken) {
       return translate(Message.EXTERNAL_ID_HOLDER, taken.externalId(), "" + taken.takenBy());

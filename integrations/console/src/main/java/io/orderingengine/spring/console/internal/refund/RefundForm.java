@@ -5,6 +5,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.NewRefund;
+import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Refund;
@@ -14,6 +15,7 @@ import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.order.RestockField;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -78,6 +80,7 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
             .toList();
     return tag(
         "div",
+        removesLastUnit() ? cancelInstead() : null,
         html.table(
             shown.stream().map(COLUMNS::get).toList(),
             rows.stream().map(row -> shown.stream().map(row::get).toList()).toList()),
@@ -90,6 +93,23 @@ public record RefundForm(OrderForm form, RefundAmounts amounts) {
         form.order().status() == OrderStatus.PLACED
             ? form.html().hint(Message.REFUND_MAY_CANCEL)
             : null);
+  }
+
+  private boolean removesLastUnit() {
+    Order order = form.order();
+    return OrderStates.canCancel(order)
+        && OrderStates.hasUnitsToShip(order)
+        && OptionUnits.toShip(order)
+            .allMatch(units -> form.context().number(units.field()) >= units.count());
+  }
+
+  private Html cancelInstead() {
+    return Html.note(
+        "review",
+        Arrays.asList(
+            form.context().translate(Message.CANCEL_INSTEAD),
+            " ",
+            form.html().actionLink("cancel", Message.CANCEL_ORDER, form.order(), Map.of())));
   }
 
   /** Returns an option's row. It has two fields for units if only some of them have shipped. */

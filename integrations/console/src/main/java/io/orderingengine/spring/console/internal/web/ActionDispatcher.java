@@ -20,6 +20,7 @@ import io.orderingengine.spring.console.internal.orderaction.MetadataAction;
 import io.orderingengine.spring.console.internal.orderaction.OrderActions;
 import io.orderingengine.spring.console.internal.orderaction.RecordPaymentAction;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.orderedit.EditActions;
 import io.orderingengine.spring.console.internal.orderlist.BulkAction;
 import io.orderingengine.spring.console.internal.orderlist.BulkType;
 import io.orderingengine.spring.console.internal.page.ActionRules;
@@ -96,6 +97,10 @@ final class ActionDispatcher implements FormPage {
         Message.REFUND_CREDIT,
         form.andThen(StoreCreditAction::read).andThen(StoreCreditAction::prepare));
     add("exchange", Message.EXCHANGE, form.andThen(order -> new ExchangeAction(order).prepare()));
+    var edits = form.andThen(EditActions::new);
+    add(EditActions.EDIT, Message.EDIT_ORDER, edits.andThen(EditActions::edit));
+    add(EditActions.DROP, Message.DROP_EDIT, edits.andThen(EditActions::drop));
+
     var credit = new CreditActions(engine);
     add("add-credit", Message.ADD_CREDIT, credit::add);
     add("take-credit", Message.TAKE_CREDIT, credit::takeBack);
