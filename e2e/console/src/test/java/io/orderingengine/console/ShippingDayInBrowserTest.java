@@ -8,7 +8,13 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.testing.ShopFixtures;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -36,7 +42,10 @@ final class ShippingDayInBrowserTest {
     visit =
         new ConsoleVisit(
             "/ordering-engine",
-            List.of("--spring.datasource.url=jdbc:h2:mem:packing", "--ordering-engine.jobs=false"));
+            List.of(
+                "--spring.datasource.url=jdbc:h2:mem:packing",
+                "--ordering-engine.jobs=false",
+                "--ordering-engine.console-time-zone=America/Los_Angeles"));
     orders = visit.engine().orders();
   }
 
@@ -193,5 +202,37 @@ final class ShippingDayInBrowserTest {
     visit.awaitText("was interrupted");
 
     assertThat(isOnScreen("main [role=alert]")).isTrue();
+  }
+
+  @Test
+  void scannerSkipsAnOrderThatIsLeftOut() {
+    visit.find("[name=omit-" + printed.get(1) + "]").click();
+    type(0, "1Z-0\n");
+    visit.browser.switchTo().activeElement().sendKeys("1Z-2\n");
+    visit.browser.switchTo().activeElement().sendKeys("1Z-3\n");
+    ship();
+
+    assertThat(printed.subList(0, 4).stream().map(this::numbersOf))
+        .containsExactly(List.of("1Z-0"), List.of(), List.of("1Z-2"), List.of("1Z-3"));
+  }
+
+  @Test
+  void timesAreInTheZoneOfTheDateFilter() {
+    visit.browser.executeCdpCommand(
+        "Emulation.setTimezoneOverride", Map.of("timezoneId", "Asia/Tokyo"));
+    try {
+      visit.open("/ordering-engine/orders");
+      Instant placed =
+          Instant.parse(
+              Objects.requireNonNull(visit.find("main time").getDomAttribute("datetime")));
+
+      assertThat(visit.find("main time").getText())
+          .startsWith(
+              DateTimeFormatter.ofPattern("MMM d, yyyy, h:mm", Locale.US)
+                  .format(placed.atZone(ZoneId.of("America/Los_Angeles"))))
+          .containsPattern("P[SD]T$");
+    } finally {
+      visit.browser.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", ""));
+    }
   }
 }

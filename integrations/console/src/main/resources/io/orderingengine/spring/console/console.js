@@ -1,11 +1,14 @@
-const main = document.querySelector('main');
+export const main = document.querySelector('main');
 let shownAt = new Date().toISOString();
 
-/** Shows UTC times in the browser's time zone, with the month as a word. */
+/** Shows times in the shop's time zone, as the filters and reports do. Names it if it is not the browser's. */
 function localize() {
+  const timeZone = document.body.dataset.zone;
+  const now = new Date();
+  const isOwn = now.toLocaleString('en', { timeZone }) === now.toLocaleString('en');
   for (const time of document.querySelectorAll('time[datetime]')) {
     time.textContent = new Date(time.dateTime).toLocaleString(document.documentElement.lang,
-      { dateStyle: 'medium', timeStyle: 'medium' });
+      { dateStyle: 'medium', timeStyle: isOwn ? 'medium' : 'long', timeZone });
   }
 }
 
@@ -13,7 +16,7 @@ const controls = () => [...main.querySelectorAll('a, button, summary')];
 const identity = control => control.href ?? control.textContent;
 
 /** Replaces the content. Keeps the focus on the same control, or else at the same position. */
-function replace(content) {
+export function replace(content) {
   const focused = document.activeElement;
   const index = controls().indexOf(focused);
   const matches = () => controls().filter(control => identity(control) === identity(focused));
@@ -23,7 +26,7 @@ function replace(content) {
   localize();
 }
 
-const contentOf = html => new DOMParser().parseFromString(html, 'text/html').querySelector('main[data-refresh]');
+export const contentOf = html => new DOMParser().parseFromString(html, 'text/html').querySelector('main[data-refresh]');
 
 /** Shows the refreshed page, or the given outdated notice with the time of the last update. */
 function show(html, outdated) {
@@ -41,56 +44,23 @@ function show(html, outdated) {
 /** Returns whether the user has selected text or opened a confirmation, which a refresh would undo. */
 const isBusy = () => !document.getSelection().isCollapsed || main.querySelector('details[open]');
 
+/** A redirect means that the session has expired. */
+export const isSignedOut = response => response?.type === 'opaqueredirect' || [401, 403].includes(response?.status);
+
 /** Refreshes the content, unless the page is hidden or in use. */
 async function refresh() {
   if (document.hidden || isBusy()) return;
-  // A redirect means that the session has expired.
   const options = { redirect: 'manual', signal: AbortSignal.timeout(5000) };
   const response = await fetch(location.href, options).catch(() => null);
   const html = response?.ok && await response.text().catch(() => null);
-  const isSignedOut =
-    response?.type === 'opaqueredirect' || response?.status === 401 || response?.status === 403;
   if (html && isBusy()) return; // since the fetch began
-  show(html, html ? '' : isSignedOut ? 'signed-out' : 'stopped');
+  show(html, html ? '' : isSignedOut(response) ? 'signed-out' : 'stopped');
 }
 
 async function keepFresh() {
   await refresh();
   setTimeout(keepFresh, 1000 * main.dataset.refresh);
 }
-
-const showAlert = () => main.querySelector('[role=alert]')?.scrollIntoView({ block: 'center' });
-
-/** Submits the batches of a bulk action one after the other. After a failure, the form stays for a retry. */
-async function runBatches(form) {
-  while (form) {
-    const body = new URLSearchParams([...new FormData(form), ['brief', 'true'], ['confirmed', 'true']]);
-    const request = { method: 'POST', body, redirect: 'manual', signal: AbortSignal.timeout(120000) };
-    form.setAttribute('aria-busy', 'true');
-    const response = await fetch(form.action, request).catch(() => null);
-    const content = contentOf(await response?.text().catch(() => '') ?? '');
-    form.removeAttribute('aria-busy');
-    if (!content || !(response.ok || content.querySelector('form'))) {
-      const note = Object.assign(document.createElement('p'), { className: 'banner problem', role: 'alert' });
-      note.textContent = form.dataset.interrupted;
-      main.querySelector('.banner')?.remove();
-      main.prepend(note);
-      showAlert();
-      return;
-    }
-    replace(content);
-    showAlert();
-    form = response.ok && main.querySelector('form[data-interrupted]');
-  }
-}
-
-main.addEventListener('submit', event => {
-  const form = event.target;
-  if (form.dataset.interrupted) {
-    event.preventDefault();
-    if (!form.hasAttribute('aria-busy')) runBatches(form);
-  }
-});
 
 /** Marks the review as outdated after an edit. A button that paid then only asks for a new review. */
 function outdate(event) {

@@ -10,8 +10,9 @@ document.addEventListener('keydown', event => {
   if (index < 0 || event.key !== 'Enter') return;
   event.preventDefault();
   event.target.blur();
-  fields[index + 1]?.focus();
-  fields[index + 1]?.select();
+  const next = fields.slice(index + 1).find(isShipping);
+  next?.focus();
+  next?.select();
 });
 
 // The second click of a double click can land on the response to the first.

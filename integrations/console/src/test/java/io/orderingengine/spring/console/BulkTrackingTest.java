@@ -4,12 +4,16 @@ import static io.orderingengine.spring.console.ConsoleFixture.textOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the tracking numbers of a bulk shipment. */
 final class BulkTrackingTest {
@@ -65,5 +69,21 @@ final class BulkTrackingTest {
     assertThat(shipped()).isEmpty();
     shop.submitForm(again, numbers("1Z1", "1Z2"));
     assertThat(shipped()).containsExactly("1Z1", "1Z2", "1Z3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"packing-slips", "act?do=ship&id="})
+  void numberOfAnEarlierParcelIsPointedOutAndCanBeConfirmed(String page) throws Exception {
+    OrderId earlier = orders.get(0).id();
+    OrderId next = orders.get(1).id();
+    shop.engine.orders().ship(earlier, NewShipment.ofRest().reference("1Z-1"), "k").orElseThrow();
+    String[] typed = {"tracking", "1z1", "tracking-" + next, "1z1"};
+
+    String again = shop.submitForm(shop.loadedPage(page.replace("id=", "id=" + next)), typed);
+
+    assertThat(textOf(again)).contains("Order " + earlier + " has this number too.");
+    assertThat(shipped()).containsExactly("1Z-1");
+    shop.submitForm(again, typed);
+    assertThat(shipped()).startsWith("1Z-1", "1z1");
   }
 }

@@ -135,7 +135,7 @@ final class ConsoleReportsPageTest {
         .orElseThrow();
 
     assertThat(shop.text("reports" + PERIOD))
-        .contains("|$4.00|$2.00|$15.00|2026-03-03|", "|$4.00|$2.00|$15.00|2026-03-02|");
+        .contains("|$4.00|$2.00|2026-03-03|", "|$4.00|$2.00|2026-03-02|");
     assertThat(shop.page("reports.csv" + PERIOD)).contains(",4.00,2.00,15.00,962.00,");
     assertThat(shop.page("orders.csv")).contains(",\"1 × Mug\",4.00,2.00,0.00,,,,");
   }

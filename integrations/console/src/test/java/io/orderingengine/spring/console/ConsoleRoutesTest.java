@@ -145,7 +145,7 @@ class ConsoleRoutesTest {
     for (String wanted : new String[] {"" + user.id(), "customer 7"}) {
       assertThat(page("/find?q=" + wanted)).contains("<h2>Customer</h2>", "1,000", "To ship");
     }
-    assertThat(page("/find?q=" + mug.id())).contains("<h2>Product</h2>", "Mug");
+    assertThat(page("/find?q=" + mug.id())).contains("<h2>Option</h2>", "Mug");
     assertThat(page("/find?q=nobody")).contains("Nothing found.");
     assertThat(page("/find?of=order&q=" + user.id())).contains("Nothing found.");
     assertThat(page("/find?q=" + "9".repeat(300))).doesNotContain("<h2>");
@@ -260,11 +260,11 @@ class ConsoleRoutesTest {
   }
 
   @Test
-  void searchFindsBothProductAndOrderIfBothMatchTheId() throws Exception {
+  void searchFindsBothOptionAndOrderIfBothMatchTheId() throws Exception {
     Checkout cart = Checkout.by(user.id()).item(mug.id(), 1);
     Order order = engine.orders().place(cart.externalId("" + mug.id())).orElseThrow();
     assertThat(page("/find?q=" + mug.id()))
-        .contains("<h2>Product</h2>", "<h2>Order " + order.id() + "</h2>");
+        .contains("<h2>Option</h2>", "<h2>Order " + order.id() + "</h2>");
   }
 
   @Test

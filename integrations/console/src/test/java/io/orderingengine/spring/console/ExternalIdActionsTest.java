@@ -65,7 +65,8 @@ final class ExternalIdActionsTest {
   void productAndCouponOfferTheChange() throws Exception {
     CouponId coupon = shop.engine.coupons().create(NewCoupon.of(Money.of(1), 1)).orElseThrow().id();
     shop.submitForm(review("find?of=coupon&q=" + coupon, "Change external ID", "SALE"));
-    shop.submitForm(review("find?of=option&q=" + mug, "Change external ID", "mugs"));
+    shop.submitForm(
+        review(linkOf(shop.page("find?of=option&q=" + mug), "Mug"), "Change external ID", "mugs"));
     assertThat(shop.engine.coupons().findByExternalId("SALE")).isPresent();
     assertThat(shop.engine.catalog().findByExternalId("mugs")).isPresent();
   }

@@ -42,7 +42,7 @@ final class OrderPageChecks {
           "Cancelled",
           "Refunded outside the shop");
   private static final Set<String> SUBTOTALS =
-      Set.of("Total", "Total after returns", "Paid less refunds");
+      Set.of("Total", "Total after returns", "Total with the edit", "Paid less refunds");
 
   private final SampledOrderFixture sample;
   private final Order order;
@@ -144,7 +144,7 @@ final class OrderPageChecks {
     assertThat(timeline)
         .as(name)
         .noneMatch(entry -> Pattern.compile("(^| )(-\\d|0\\b)").matcher(entry).find());
-    same("placed", told("Order placed for #"), line("Total"));
+    same("placed", told("Order placed for #") + told("The price rose by #"), line("Total"));
     same("told from balance", told("Paid # from the balance"), line("Paid from balance"));
     same("told received", told("Received #"), line("Paid by card or transfer"));
     same("told to balance", told("# went back to the balance"), -line("Refunded to balance"));
@@ -172,7 +172,7 @@ final class OrderPageChecks {
         .as(name)
         .isBetween(
             order.status() == OrderStatus.PAID ? 1L : 0L,
-            order.status() == OrderStatus.PLACED ? 0L : 1L);
+            order.status() == OrderStatus.PLACED && !order.hasPendingEdit() ? 0L : 1L);
   }
 
   private long withdrawnCredit() {

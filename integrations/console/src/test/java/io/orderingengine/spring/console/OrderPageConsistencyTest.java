@@ -38,9 +38,10 @@ final class OrderPageConsistencyTest {
     OrderId id = waived();
     orders.cancel(id).orElseThrow();
 
-    assertThat(shop.amounts(id, "Refunded")).containsOnly("98");
     assertThat(textOf(shop.orderPage(id)))
         .contains("|bank|98|Refund pending|bank, Cancellation, |Queued|-98|Paid less refunds|0|");
+    assertThat(shop.sendRefunds(request -> "re_1").failures()).isEmpty();
+    assertThat(shop.amounts(id, "Refunded")).containsOnly("98");
   }
 
   @Test

@@ -103,7 +103,7 @@ final class OrderTasksTest {
 
   @Test
   void metadataIsCorrectedWithoutLoggingItsValues() throws Exception {
-    Order order = buyMugs();
+    Order order = engine.orders().ship(buyMugs().id()).orElseThrow();
     String form = open(order, "Edit details");
     assertThat(console.submitForm(form, "value-address", "x".repeat(501)))
         .contains("at most 500 characters", "x".repeat(501));

@@ -57,8 +57,8 @@ final class PaymentActionsTest {
 
     assertThat(textOf(shop.submitForm(form, "bankReference", "SEPA-9")))
         .contains(
-            "|Paid by card or transfer|manual-SEPA-9|$38.00|",
-            "|Received $38.00 (manual-SEPA-9). The order is paid.|staff (console)|");
+            "|Paid by card or transfer|SEPA-9|$38.00|",
+            "|Received $38.00 (SEPA-9). The order is paid.|staff (console)|");
     assertThat(shop.find(order).status()).isEqualTo(OrderStatus.PAID);
   }
 
@@ -83,8 +83,7 @@ final class PaymentActionsTest {
     pay(order, "manual-1", 1_000);
 
     assertThat(textOf(shop.submitForm(form, "bankReference", "SEPA-9")))
-        .contains(
-            "out of date", "already has a payment of $10.00: manual-1", "the excess of $10.00");
+        .contains("out of date", "already has a payment of $10.00: 1", "the excess of $10.00");
     assertThat(
             textOf(
                 shop.submitForm(
@@ -201,8 +200,7 @@ final class PaymentActionsTest {
             "| |To ship|Customer|",
             "|Refunded by provider|-$3.00|Paid less refunds|$35.00|Amount due|$0.00|",
             "|$3.00 was refunded directly at the provider (re_1).|")
-        .containsOnlyOnce("Amount due")
-        .doesNotContain("Record payment");
+        .containsOnlyOnce("Amount due");
     String form = form(order, "Cancel order");
     assertThat(textOf(form)).contains("The customer is refunded $35.00");
     shop.submitForm(form);
@@ -274,9 +272,7 @@ final class PaymentActionsTest {
     till.performAction("act?do=confirm&id=" + first, "bankReference", "cash");
 
     assertThat(till.performAction("act?do=confirm&id=" + second, "bankReference", "cash"))
-        .contains(
-            "“manual-cash” already identifies a payment of order " + first,
-            "leave the field empty");
+        .contains("“cash” already identifies a payment of order " + first, "leave the field empty");
     assertThat(till.performAction("act?do=confirm&id=" + second))
         .contains("Recorded a payment of 50");
   }

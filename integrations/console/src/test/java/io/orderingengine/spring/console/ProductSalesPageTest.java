@@ -63,7 +63,7 @@ final class ProductSalesPageTest {
     }
     assertThat(file.sum("Tax in revenue"))
         .isEqualTo(ExportedTable.of(shop, "taxes.csv").sum("Tax"));
-    assertThat(shop.text("reports")).contains("|Shirt|3,300|4|1|4,400|1,100|0|300|");
+    assertThat(shop.text("reports")).contains("|Shirt| · |Options|3,300|4|1|4,400|1,100|0|300|");
   }
 
   @Test

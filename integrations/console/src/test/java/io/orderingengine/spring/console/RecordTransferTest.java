@@ -83,7 +83,7 @@ final class RecordTransferTest {
 
     assertThat(textOf(form(first)))
         .containsOnlyOnce("already has a payment")
-        .contains("already has a payment of $2.00: manual-B");
+        .contains("already has a payment of $2.00: B");
   }
 
   @Test
@@ -225,7 +225,7 @@ final class RecordTransferTest {
     assertThat(textOf(shop.orderPage(paid.id())))
         .contains(
             "|Payment corrected|-$11.90|",
-            "recorded wrongly (" + paymentId + ")",
+            "recorded wrongly (" + paymentId.replace("manual-", "") + ")",
             "do not ship until the amount due has arrived")
         .doesNotContain("Chargeback", "charged back", "dispute", "Correct payment");
   }

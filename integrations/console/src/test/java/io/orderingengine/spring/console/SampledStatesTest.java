@@ -80,9 +80,17 @@ final class SampledStatesTest {
 
   private static void compareAmounts(SampledOrderFixture sample, String name) throws Exception {
     ConsoleFixture shop = sample.shop;
-    for (String label : List.of("Total", "Refunded")) {
-      assertThat(Set.copyOf(shop.amounts(sample.id, label))).as("%s: %s", name, label).hasSize(1);
-    }
+    assertThat(Set.copyOf(shop.amounts(sample.id, "Total"))).as(name).hasSize(1);
+    // The export counts a refund when it is granted, and the pages when it has left.
+    List<Long> refunded = shop.amounts(sample.id, "Refunded").stream().map(Long::valueOf).toList();
+    long pending =
+        shop.engine.payments().pendingRefunds(sample.id).stream()
+            .mapToLong(refund -> refund.amount().amount())
+            .sum();
+    assertThat(refunded.get(0))
+        .as(name)
+        .isEqualTo(refunded.get(1))
+        .isBetween(refunded.get(2) - pending, refunded.get(2));
     String page = shop.orderPage(sample.id);
     String writtenOff = ConsoleFixture.fact(page, "Written off");
     assertThat(shop.exported("Waived"))
@@ -104,6 +112,10 @@ final class SampledStatesTest {
     boolean asCredit = form.contains("\"refundTo\"") && version % 2 == 0;
     String[] typed = fill(form, asCredit);
     String result = sample.shop.submitForm(form, typed);
+    if (result.contains("No unit would be left") || result.contains("would use up its price")) {
+      typed = new String[] {"note", "ticket 7", "fee", "1"}; // an edit that removes nothing
+      result = sample.shop.submitForm(form, typed);
+    }
     if (result.contains("Review the details")) {
       form = result;
       result = sample.shop.submitForm(form, typed);

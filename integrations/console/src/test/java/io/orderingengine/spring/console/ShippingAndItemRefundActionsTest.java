@@ -13,8 +13,8 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.ReturnedItem;
-import io.orderingengine.value.Money;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -102,7 +102,7 @@ final class ShippingAndItemRefundActionsTest {
     Order unselected = buy();
     String form =
         shop.page("act?do=ship-orders&order-%s=on&order-%s=on".formatted(order.id(), changed.id()));
-    shop.engine.orders().refundGoodwill(changed.id(), Money.of(1)).orElseThrow();
+    shop.engine.orders().changeMetadata(changed.id(), Map.of("address", "York")).orElseThrow();
 
     assertThat(textOf(shop.submitForm(form))).contains("|Shipped|1|Skipped|1|");
     assertThat(Stream.of(order, changed, unselected).map(each -> shop.find(each).state()))

@@ -9,10 +9,14 @@ import io.orderingengine.catalog.Catalog;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
+import io.orderingengine.order.ReturnedItem;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.user.NewUser;
+import io.orderingengine.value.Money;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -132,12 +136,73 @@ final class ShippingDayTest {
     String result = textOf(shop.submitForm(again));
 
     assertThat(textOf(again))
-        .contains("Ship 2 orders", "|" + second + "|It has changed")
+        .contains("Ship 2 orders", "|" + second + "|Its address has changed")
         .doesNotContain("York", "Order " + late + "|");
-    assertThat(result).contains("|" + second + "|To ship|It has changed");
+    assertThat(result).contains("|" + second + "|To ship|Its address has changed");
     assertThat(shipped()).containsExactly(first, third);
     assertThat(shop.text(linkOf(again, "Slips of the orders")))
         .contains("York", "Order " + late + "|");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"packing-slips", "act?do=ship-orders&page=ID"})
+  void refundThatIsSentMeanwhileStopsNoParcel(String page) throws Exception {
+    OrderId id = shop.payByCard(cart.item(mug, 2), "pi").id();
+    orders.grantRefund(id, NewRefund.empty().item(ReturnedItem.toStock(mug, 1)), "k").orElseThrow();
+    String form = form(page.replace("ID", "" + id));
+    long version = orders.find(id).orElseThrow().version();
+    shop.engine
+        .payments()
+        .recordManualRefund(shop.engine.payments().pendingRefunds(id).get(0).id())
+        .orElseThrow();
+    orders.refundGoodwill(id, Money.of(1)).orElseThrow();
+    assertThat(orders.find(id).orElseThrow().version()).isGreaterThan(version);
+
+    shop.submitForm(form, "tracking-" + id, "1Z4");
+
+    assertThat(orders.details(id).orElseThrow().shipments())
+        .map(Shipment::reference)
+        .containsExactly("1Z4");
+  }
+
+  @Test
+  void resultNamesTheChangeThatStopsAParcel() throws Exception {
+    String form = form("packing-slips");
+    orders.changeMetadata(first, Map.of("street", "1 Dock Lane")).orElseThrow();
+    orders.exchange(second, ReturnedItem.toStock(mug, 1), shop.mug(50), "swap").orElseThrow();
+    orders.cancel(third).orElseThrow();
+
+    assertThat(textOf(shop.submitForm(form)))
+        .contains(
+            first + "|To ship|Its address has",
+            second + "|To ship|Its units have",
+            third + "|Cancelled|Its state");
+    assertThat(shipped()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void paymentStopsOnlyAParcelWhoseSlipNamesAnAmount(boolean isInvoice) throws Exception {
+    OrderId id = orders.place(cart).orElseThrow().id();
+    (isInvoice ? orders.acceptOnTerms(id, 30) : orders.acceptUnpaid(id)).orElseThrow();
+    String form = form("packing-slips");
+    shop.engine.payments().recordTransfer(id, "bank", Money.of(50)).orElseThrow();
+
+    shop.submitForm(form);
+
+    assertThat(orders.details(id).orElseThrow().shipments()).hasSize(isInvoice ? 1 : 0);
+  }
+
+  @Test
+  void slipsCellsAreLabelledForAPhone() {
+    assertThat(form("packing-slips")).contains("data-label=\"SKU\"", "data-label=\"Quantity\"");
+  }
+
+  @Test
+  void activityLogNamesTheFilterInWords() throws Exception {
+    shop.submitForm(form("act?do=cancel-orders&state=AWAITING_SHIPMENT&option=" + mug));
+
+    assertThat(shop.text("actions")).contains("|Mug|", "|To ship|").doesNotContain("AWAITING");
   }
 
   @Test

@@ -56,7 +56,7 @@ final class TopUpPagesTest {
             "Received $20.00 (pi_1), and added it to the balance.",
             "pi_1, Payout",
             "Took $4.00 from the balance")
-        .doesNotContain("Record payment", "Refunded by provider");
+        .doesNotContain("Refunded by provider");
     assertThat(export).contains("Topped up");
     assertThat(shop.page("payments.csv")).contains("pi_1");
     assertThat(shop.text("repayments")).contains("Payout");

@@ -145,7 +145,7 @@ final class DemoStorefrontTest {
     assertThat(act(order, "cancel").text())
         .containsSubsequence(
             "Credit note 1",
-            "Return: 1 × Plate 8% $9.72 Amount kept −$1.08 Total $8.64 Includes $0.64 tax.",
+            "Removed: 1 × Plate 8% $9.72 Amount kept −$1.08 Total $8.64 Includes $0.64 tax.",
             "Gross 8% $8.00 $0.64 $8.64 Credit note 2",
             "set of 6 5% $5.25 Delivery 8% $4.32 Adjustment $1.08 Total $10.65",
             "5% $5.00 $0.25 $5.25 8% $5.00 $0.40 $5.40");
@@ -182,8 +182,11 @@ final class DemoStorefrontTest {
 
     assertThat(browser.get("/store/orders/" + order).text())
         .containsSubsequence("T-shirt, M " + price, "Parcel 1", "1Z-FIRST", "Parcel 2", "1Z-SECOND")
-        .doesNotContain("T-shirt, S", "VOIDED", "Credit note");
-    assertThat(myOrders().text()).contains("T-shirt, M").doesNotContain("T-shirt, S");
+        .containsOnlyOnce("T-shirt, S")
+        .doesNotContain("VOIDED", "Credit note");
+    assertThat(myOrders().text())
+        .contains("T-shirt, M Exchanged: 1 × Acme Harbor T-shirt, S for")
+        .containsOnlyOnce("T-shirt, S");
   }
 
   private long ship(OrderId order, String trackingNumber) {

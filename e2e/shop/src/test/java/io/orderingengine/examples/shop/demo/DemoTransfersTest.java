@@ -83,7 +83,8 @@ final class DemoTransfersTest {
     OrderId next = buy();
 
     assertThat(pay(next).text()).contains("This order is confirmed.");
-    assertThat(find().toPay()).isEqualTo(Money.of(real == 0 ? 0 : 14_04 - real));
+    assertThat(find().toPay())
+        .isEqualTo(Money.of(real == 0 && recorded < 14_04 ? 0 : 14_04 - real));
   }
 
   @Test
@@ -209,12 +210,16 @@ final class DemoTransfersTest {
   }
 
   @Test
-  void shippedOrderShowsWhatIsMissing() {
+  void shippedOrderShowsWhatIsMissingAndTakesHerCard() {
     transfer(14_04);
     engine.orders().ship(order).orElseThrow();
     correct(4_04);
 
     assertThat(page()).contains("Received $4.04 Amount due $10.00", "recorded by mistake");
+    String card = act(order, "pay").path();
+    runMaintenance();
+    browser.post(card, Map.of("card", FakeProvider.GOOD_CARD));
+    assertThat(page()).contains("Received $14.04").doesNotContain("Amount due");
   }
 
   @Test

@@ -6,8 +6,10 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.crypto.factory.PasswordEncoderFactories;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.authentication.SimpleUrlAuthenticationSuccessHandler;
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
-import org.springframework.security.web.savedrequest.NullRequestCache;
+import org.springframework.security.web.savedrequest.HttpSessionRequestCache;
+import org.springframework.security.web.savedrequest.RequestCache;
 
 /**
  * Requires a CSRF token for every form, and staff for the console. Guests may use the storefront,
@@ -39,10 +41,20 @@ final class SecurityConfiguration {
                     .loginPage("/store/login")
                     .usernameParameter("name")
                     .failureForwardUrl("/store/login/failed")
-                    .defaultSuccessUrl("/store/welcome", true))
+                    .successHandler(new SimpleUrlAuthenticationSuccessHandler("/store/welcome")))
         .logout(logout -> logout.logoutUrl("/store/logout").logoutSuccessUrl("/store"))
-        .requestCache(cache -> cache.requestCache(new NullRequestCache()))
         .build();
+  }
+
+  /** Remembers the console's page that asked for the login, but not a script's request. */
+  @Bean
+  RequestCache requestedPages() {
+    var pages = new HttpSessionRequestCache();
+    pages.setRequestMatcher(
+        request ->
+            request.getMethod().equals("GET")
+                && String.valueOf(request.getHeader("Accept")).contains("text/html"));
+    return pages;
   }
 
   @Bean

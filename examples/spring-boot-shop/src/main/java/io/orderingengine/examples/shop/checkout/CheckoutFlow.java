@@ -7,6 +7,7 @@ import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.NotReplaceable;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.UserOrders;
@@ -79,6 +80,10 @@ public final class CheckoutFlow {
     if (order.version() == 1) { // unchanged since it was placed
       return true;
     }
+    if (orders.history(order.id()).stream()
+        .anyMatch(step -> step.type() == OrderHistoryType.REOPENED)) {
+      return false; // she has bought it, and staff have corrected her payment
+    }
     Checkout same = Checkout.by(order.userId()).items(items(order)).replacing(order.id());
     return orders.quotePlace(same).problems().stream().noneMatch(NotReplaceable.class::isInstance);
   }
@@ -119,6 +124,7 @@ public final class CheckoutFlow {
       return Optional.of(order);
     }
     if (!cart.placed().equals(Optional.of(order.id()))
+        || !orders.details(order.id()).orElseThrow().reasons().isEmpty() // staff have changed it
         || !order.userId().equals(buyer(cart, form))) {
       return Optional.empty();
     }

@@ -8,7 +8,6 @@ import io.orderingengine.examples.shop.storefront.PageController;
 import io.orderingengine.examples.shop.storefront.Visit;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
-import io.orderingengine.order.OrderState;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
 import org.springframework.ui.Model;
@@ -72,7 +71,7 @@ final class DemoPagesController {
   @PostMapping("/store/orders/{id}/card")
   String payByCard(@PathVariable OrderId id, @RequestParam String card) {
     Order order = orders.find(visit.users(), id);
-    if (order.state() == OrderState.AWAITING_PAYMENT && !payments.pay(order, card)) {
+    if (MyOrders.mayPay(order) && !payments.pay(order, card)) {
       throw new CustomerException(DECLINED);
     }
     return "redirect:/store/orders/{id}";

@@ -4,8 +4,8 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.examples.shop.demo.FakeProvider.Payment;
 import io.orderingengine.examples.shop.demo.FakeProvider.Status;
 import io.orderingengine.examples.shop.payment.PaymentProvider;
+import io.orderingengine.examples.shop.storefront.MyOrders;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.CloseRequest;
 import io.orderingengine.payment.CloseResult;
 import io.orderingengine.payment.PaymentCloser;
@@ -66,7 +66,7 @@ final class DemoPayments implements PaymentProvider, PaymentCloser, RefundHandle
         engine.payments().close(order.id(), id).orElseThrow();
       }
     }
-    return current.state() == OrderState.AWAITING_PAYMENT ? begin(current) : Optional.empty();
+    return MyOrders.mayPay(current) ? begin(current) : Optional.empty();
   }
 
   /**
@@ -76,8 +76,7 @@ final class DemoPayments implements PaymentProvider, PaymentCloser, RefundHandle
   private Optional<String> begin(Order order) {
     String id = provider.begin(order.id(), order.toPay(), order.id() + "-" + order.version());
     Order current = engine.payments().open(order.id(), id).orElseThrow();
-    boolean isPayable =
-        current.state() == OrderState.AWAITING_PAYMENT && provider.status(id) == Status.OPEN;
+    boolean isPayable = MyOrders.mayPay(current) && provider.status(id) == Status.OPEN;
     return isPayable ? Optional.of(id) : Optional.empty();
   }
 

@@ -4,7 +4,13 @@ import io.orderingengine.examples.shop.account.Accounts;
 import io.orderingengine.examples.shop.account.Customer;
 import io.orderingengine.user.UserId;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.validation.constraints.Email;
+import jakarta.validation.constraints.Size;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.springframework.security.web.savedrequest.RequestCache;
+import org.springframework.security.web.savedrequest.SavedRequest;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -16,16 +22,26 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/store")
 final class AccountController {
 
+  /** The limit of bcrypt. */
+  private static final int MAX_PASSWORD_BYTES = 72;
+
   private final Accounts accounts;
   private final Visit visit;
-  private final FormRules rules;
+  private final Forms forms;
   private final StoreCredit credit;
+  private final RequestCache requestedPages;
 
-  AccountController(Accounts accounts, Visit visit, FormRules rules, StoreCredit credit) {
+  AccountController(
+      Accounts accounts,
+      Visit visit,
+      Forms forms,
+      StoreCredit credit,
+      RequestCache requestedPages) {
     this.accounts = accounts;
     this.visit = visit;
-    this.rules = rules;
+    this.forms = forms;
     this.credit = credit;
+    this.requestedPages = requestedPages;
   }
 
   @GetMapping("/login")
@@ -41,10 +57,12 @@ final class AccountController {
 
   /** Follows each login. */
   @GetMapping("/welcome")
-  String welcome() {
+  String welcome(HttpServletRequest request, HttpServletResponse response) {
     Customer customer = visit.customer();
     if (customer == null) {
-      return visit.isStaff() ? "redirect:/ordering-engine" : "redirect:/store/login";
+      SavedRequest requested = requestedPages.getRequest(request, response);
+      String console = requested == null ? "/ordering-engine" : requested.getRedirectUrl();
+      return visit.isStaff() ? "redirect:" + console : "redirect:/store/login";
     }
     for (UserId user : visit.users()) {
       if (!user.equals(customer.id())) {
@@ -61,10 +79,19 @@ final class AccountController {
     return "sign-up";
   }
 
+  private record SignUpForm(
+      @Text String name,
+      @Text @Email(message = "Enter your email address.") String email,
+      @Size(min = 8, message = "Choose a password of at least {min} characters.")
+          String password) {}
+
   @PostMapping("/sign-up")
   String signUp(
       @RequestParam String name, @RequestParam String email, @RequestParam String password) {
-    rules.check(Map.of("name", name.strip(), "email", email.strip(), "password", password));
+    forms.check(new SignUpForm(name.strip(), email.strip(), password));
+    if (password.getBytes(StandardCharsets.UTF_8).length > MAX_PASSWORD_BYTES) {
+      throw new CustomerException(Map.of("password", "Choose a shorter password."));
+    }
     if (!accounts.signUp(name.strip(), email.strip(), password)) {
       throw new CustomerException(
           Map.of("email", "This email address has an account already. Log in instead."));

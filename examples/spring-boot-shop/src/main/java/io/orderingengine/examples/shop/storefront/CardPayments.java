@@ -3,7 +3,6 @@ package io.orderingengine.examples.shop.storefront;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.examples.shop.payment.PaymentProvider;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderState;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
@@ -21,7 +20,7 @@ final class CardPayments {
 
   /** Returns the provider's payment page, or empty if the customer has nothing to pay. */
   Optional<String> page(Order order) {
-    if (order.state() != OrderState.AWAITING_PAYMENT) {
+    if (!MyOrders.mayPay(order)) {
       return Optional.empty();
     }
     var shop = ServletUriComponentsBuilder.fromCurrentContextPath();
@@ -33,7 +32,7 @@ final class CardPayments {
    * as with a bank debit. Only the provider can tell, because she may never return from that page.
    */
   boolean isUnderWay(Order order) {
-    return order.state() == OrderState.AWAITING_PAYMENT
+    return MyOrders.mayPay(order)
         && !engine.payments().openPayments(order.id()).isEmpty()
         && page(order).isEmpty();
   }

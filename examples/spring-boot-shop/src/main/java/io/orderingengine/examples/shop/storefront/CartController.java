@@ -21,12 +21,12 @@ final class CartController {
 
   private final OrderingEngine engine;
   private final Visit visit;
-  private final FormRules rules;
+  private final Forms forms;
 
-  CartController(OrderingEngine engine, Visit visit, FormRules rules) {
+  CartController(OrderingEngine engine, Visit visit, Forms forms) {
     this.engine = engine;
     this.visit = visit;
-    this.rules = rules;
+    this.forms = forms;
   }
 
   /** Adds units, or removes them if the number is negative. */
@@ -56,8 +56,10 @@ final class CartController {
     return CART;
   }
 
+  private record CodeForm(@Text String code) {}
+
   private CouponId coupon(String code) {
-    rules.check(Map.of("code", code));
+    forms.check(new CodeForm(code));
     return engine
         .coupons()
         .findByExternalId(code.toUpperCase(Locale.ROOT))

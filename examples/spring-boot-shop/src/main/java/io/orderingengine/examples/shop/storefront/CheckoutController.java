@@ -26,6 +26,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Shows the cart with its total, and places the order. */
 @PageController
@@ -35,15 +36,15 @@ final class CheckoutController {
   private final CheckoutFlow flow;
   private final Visit visit;
   private final Problems problems;
-  private final FormRules rules;
+  private final Forms forms;
 
   CheckoutController(
-      OrderingEngine engine, CheckoutFlow flow, Visit visit, Problems problems, FormRules rules) {
+      OrderingEngine engine, CheckoutFlow flow, Visit visit, Problems problems, Forms forms) {
     this.engine = engine;
     this.flow = flow;
     this.visit = visit;
     this.problems = problems;
-    this.rules = rules;
+    this.forms = forms;
   }
 
   @GetMapping("/cart")
@@ -62,6 +63,7 @@ final class CheckoutController {
     quote(priced.get(), model);
     model.addAttribute("key", cart.key() + "/" + CheckoutFlow.contents(priced.get()));
     model.addAttribute("contact", visit.draft().orElseGet(() -> knownContact(priced.get())));
+    model.addAttribute("seen", placedContact(cart).map(Contact::fingerprint).orElse(null));
     model.addAttribute("accountEmail", accountEmail().orElse(null));
     return "checkout";
   }
@@ -109,18 +111,29 @@ final class CheckoutController {
     return page.items().stream().findAny().map(Order::id);
   }
 
+  /** Returns the contact of the unpaid order that the cart would replace. */
+  private Optional<Contact> placedContact(Cart cart) {
+    return cart.placed().map(order -> Contact.of(engine.orders().metadata(order)));
+  }
+
   @PostMapping("/checkout")
   String placeOrder(
       @RequestParam String key,
       @RequestParam Money amount,
-      @RequestParam Map<String, String> fields) {
+      @RequestParam Map<String, String> fields,
+      RedirectAttributes next) {
     Cart cart = visit.cart();
+    if (placedContact(cart).filter(stored -> stored.outdates(fields)).isPresent()) {
+      visit.dropDraft();
+      next.addFlashAttribute("problem", Contact.OUTDATED);
+      return "redirect:/store/checkout";
+    }
     Contact typed = Contact.of(fields);
     Contact contact = accountEmail().map(typed::withEmail).orElse(typed);
-    if (contact.metadata().values().stream().allMatch(FormRules::fits)) {
+    if (contact.metadata().values().stream().allMatch(text -> text.length() <= Text.MAX_LENGTH)) {
       visit.keepDraft(contact);
     }
-    rules.check(contact.metadata());
+    forms.check(contact, Contact.Buyer.class);
     String[] parts = (key + "/").split("/", 3);
     Order order =
         flow.submit(cart, new OrderForm(parts[0], parts[1], amount, contact.metadata()))

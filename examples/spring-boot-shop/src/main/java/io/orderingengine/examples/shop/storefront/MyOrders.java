@@ -183,6 +183,20 @@ public final class MyOrders {
     unchanged.cancel(order.id(), order.id() + "/cancel").orElseThrow();
   }
 
+  /** Returns whether money is due, which a correction or a chargeback can cause at any time. */
+  public static boolean mayPay(Order order) {
+    return order.toPay().isPositive()
+        && order.status() != OrderStatus.CANCELLED
+        && !paysOnDelivery(order);
+  }
+
+  /** Returns whether the courier collects the money, so that a card would pay it twice. */
+  public static boolean paysOnDelivery(Order order) {
+    return order.status() == OrderStatus.PLACED
+        && order.expiresAt() == null
+        && order.termDays() == null;
+  }
+
   // tag::mayCancel[]
   /**
    * Returns false for an order without units, because a cancellation would only refund what the

@@ -16,6 +16,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import org.springframework.web.servlet.view.RedirectView;
 
 /** "My orders", and an order's page, from which the customer pays. */
@@ -28,7 +29,7 @@ final class OrderController {
   private final CardPayments cards;
   private final Visit visit;
   private final Problems problems;
-  private final FormRules rules;
+  private final Forms forms;
   private final StoreCredit credit;
 
   OrderController(
@@ -36,13 +37,13 @@ final class OrderController {
       CardPayments cards,
       Visit visit,
       Problems problems,
-      FormRules rules,
+      Forms forms,
       StoreCredit credit) {
     this.orders = orders;
     this.cards = cards;
     this.visit = visit;
     this.problems = problems;
-    this.rules = rules;
+    this.forms = forms;
     this.credit = credit;
   }
 
@@ -121,10 +122,16 @@ final class OrderController {
   }
 
   @PostMapping("/{id}/address")
-  String changeAddress(@PathVariable OrderId id, @RequestParam Map<String, String> fields) {
+  String changeAddress(
+      @PathVariable OrderId id, @RequestParam Map<String, String> fields, RedirectAttributes next) {
     Order order = find(id);
     Contact contact = Contact.of(fields);
-    rules.check(contact.address());
+    if (Contact.of(orders.details(order).metadata()).outdates(fields)) {
+      // The form starts again with the stored address, and not with the old one.
+      next.addFlashAttribute("problem", Contact.OUTDATED);
+      return ORDER;
+    }
+    forms.check(contact);
     orders.changeAddress(order, contact);
     visit.dropDraft();
     return ORDER;

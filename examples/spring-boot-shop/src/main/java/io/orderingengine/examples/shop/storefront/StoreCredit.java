@@ -2,7 +2,6 @@ package io.orderingengine.examples.shop.storefront;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.NotCollectable;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.KeyReused;
@@ -45,7 +44,7 @@ public final class StoreCredit {
    */
   void pay(Order order) {
     List<UserId> payers = payers(order);
-    if (order.state() != OrderState.AWAITING_PAYMENT || !usableFor(order).isPositive()) {
+    if (!MyOrders.mayPay(order) || !usableFor(order).isPositive()) {
       return;
     }
     fill(order.userId(), order.toPay(), payers);

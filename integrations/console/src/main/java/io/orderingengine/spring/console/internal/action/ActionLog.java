@@ -40,7 +40,9 @@ public final class ActionLog implements ConsolePage {
     log(
         context,
         action,
-        HtmlUtils.htmlUnescape(subject.markup().replaceAll("<[^>]*>", "")) + " " + result);
+        HtmlUtils.htmlUnescape(subject.markup().replaceAll("(<[^>]*>)+", " ").strip())
+            + " "
+            + result);
   }
 
   /** Logs an action as a single line, even if names or messages contain line breaks. */

@@ -40,11 +40,16 @@ public record ProductView(OrderingEngine engine, LocalizedHtml html) {
             html.link("orders?product=" + product.id(), Message.ALL_ORDERS)));
   }
 
-  /** Shows an option with its product and its stock history. */
+  /** Shows an option with its stock history, and no other option that a button could change. */
   public Html of(ProductOption option) {
     return tag(
         "div",
-        engine.catalog().find(option.productId()).map(this::of).orElse(null),
+        html.section(
+            Message.OPTION,
+            html.definitionList(
+                Message.PRODUCT,
+                engine.catalog().find(option.productId()).map(Links::to).orElse(null)),
+            options(List.of(option))),
         html.section(
             Message.STOCK,
             tag("p", option.value()),

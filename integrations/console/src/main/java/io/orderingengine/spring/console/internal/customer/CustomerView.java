@@ -9,7 +9,6 @@ import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.balance.StatementLine;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.spring.console.internal.order.CustomerDebts;
@@ -30,7 +29,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -85,19 +83,22 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
       return null;
     }
     boolean hasMoney = Objects.requireNonNullElse(balance(user), Money.ZERO).isPositive();
+    ListedStates states =
+        ListedStates.of(engine, debts.orders().stream().map(OrderWithAccount::order).toList());
     return html.section(
         Message.AMOUNTS_DUE,
         html.table(
             List.of(Message.ORDER, Message.STATUS, Message.AMOUNT_DUE, Message.CHANGE),
-            debts.orders().stream().map(debt -> debtRow(debt, hasMoney)).toList()),
+            debts.orders().stream().map(debt -> debtRow(debt, states, hasMoney)).toList()),
         debts.isComplete() ? null : html.hint(Message.NEWEST_ONLY, CustomerDebts.MAX_SCANNED));
   }
 
-  private List<@Nullable Object> debtRow(OrderWithAccount debt, boolean hasMoney) {
+  private List<@Nullable Object> debtRow(
+      OrderWithAccount debt, ListedStates states, boolean hasMoney) {
     Order order = debt.order();
     return Arrays.asList(
         Links.to(order.id()),
-        new ListedStates(Set.of(), Set.of()).status(html.context(), debt),
+        states.status(html.context(), debt),
         order.toPay(),
         hasMoney ? html.actionLink("collect", Message.COLLECT, order, Map.of()) : null);
   }
@@ -129,7 +130,7 @@ public record CustomerView(OrderingEngine engine, LocalizedHtml html) {
         Links.to(order.id()),
         states.status(html.context(), listed),
         order.paymentAmount(),
-        listed.nonZero(OrderAccount::refunds),
+        listed.refunded(engine),
         engine.payments().pendingRefunds(order.id()).stream()
             .map(refund -> html.context().format(refund.amount()))
             .collect(Collectors.joining(" + ")),

@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
@@ -20,10 +21,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the states of a list's orders do not show: which were replaced, and which wait for stock.
+ * What the states of a list's orders do not show: which were replaced, which wait for stock, and
+ * which count as refunded before the money has left.
  */
-public record ListedStates(Set<OrderId> replaced, Set<OrderId> waiting) {
-  /** Makes one call per customer with a cancelled or expired order. */
+public record ListedStates(Set<OrderId> replaced, Set<OrderId> waiting, Set<OrderId> unsent) {
+  /** Makes one call per customer with a cancelled or expired order, and per refunded order. */
   public static ListedStates of(OrderingEngine engine, List<Order> orders) {
 
     Set<OrderId> replaced = new HashSet<>();
@@ -32,10 +34,16 @@ public record ListedStates(Set<OrderId> replaced, Set<OrderId> waiting) {
         .collect(groupingBy(Order::userId, mapping(Order::id, toList())))
         .forEach(
             (user, ids) -> replaced.addAll(engine.orders().forUser(user).successors(ids).keySet()));
-    return new ListedStates(replaced, new BatchReads(engine).waitingForStock(orders));
+    Set<OrderId> unsent =
+        orders.stream()
+            .filter(order -> order.state() == OrderState.REFUNDED)
+            .map(Order::id)
+            .filter(id -> !engine.payments().pendingRefunds(id).isEmpty())
+            .collect(toSet());
+    return new ListedStates(replaced, new BatchReads(engine).waitingForStock(orders), unsent);
   }
 
-  public static Html replacedBadge(PageContext context) {
+  private static Html replacedBadge(PageContext context) {
     return StatusBadge.CLOSED.of(Message.REPLACED, context);
   }
 
@@ -50,8 +58,11 @@ public record ListedStates(Set<OrderId> replaced, Set<OrderId> waiting) {
   }
 
   /** Returns the order's state, followed by the holds that keep it from shipping. */
-  public static Object withHolds(PageContext context, Order order) {
-    Object state = StatusBadge.orLabel(order.state(), context);
+  private Object withHolds(PageContext context, Order order) {
+    Object state =
+        unsent.contains(order.id())
+            ? StatusBadge.NOTICE.of(Message.REFUND_PENDING, context)
+            : StatusBadge.orLabel(order.state(), context);
     return OrderStates.isOnHold(order)
         ? tag(
             "span",

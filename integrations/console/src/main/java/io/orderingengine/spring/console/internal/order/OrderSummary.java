@@ -4,12 +4,10 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderHistoryEntry;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
-import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -19,7 +17,6 @@ import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an order's state and history, for its page and for the forms that act on it. */
@@ -81,17 +78,14 @@ public record OrderSummary(
             Message.ORDER_TOTAL,
             order().paymentAmount(),
             Message.REFUNDED,
-            books.nonZero(OrderAccount::refunds),
+            books.refunded(engine),
             dueLabel(),
             MoneyFormat.nullIfZero(order().toPay())),
         openPaymentWarning());
   }
 
   public Object status() {
-    return successor().isEmpty()
-        ? new ListedStates(Set.of(), new BatchReads(engine).waitingForStock(List.of(order())))
-            .status(html.context(), books)
-        : ListedStates.replacedBadge(html.context());
+    return ListedStates.of(engine, List.of(order())).status(html.context(), books);
   }
 
   /** Returns the order's state, with a mark for an amount due that the state does not tell. */

@@ -6,6 +6,7 @@ import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.value.Money;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,20 @@ public record OrderWithAccount(Order order, OrderAccount account) {
   /** Returns an amount of the account, or null if it is zero. */
   public @Nullable Money nonZero(Function<OrderAccount, Money> figure) {
     return MoneyFormat.nullIfZero(figure.apply(account));
+  }
+
+  /** Returns the part of the sale's refunds that has left the shop, or null if there is none. */
+  public @Nullable Money refunded(OrderingEngine engine) {
+    if (!account.refunds().isPositive()) {
+      return null;
+    }
+    var money =
+        new OrderMoney(
+            order,
+            engine.orders().history(order.id()),
+            engine.payments().pendingRefunds(order.id()));
+    Money left = Collections.min(List.of(money.refunded(), account.refunds()));
+    return left.isPositive() ? left : null;
   }
 
   boolean isWrittenOff() {

@@ -13,6 +13,7 @@ import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Review;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
@@ -47,7 +48,8 @@ public record CorrectPaymentAction(OrderForm form, Map<String, Money> totals) {
   public PreparedAction prepare() {
     PageContext context = form.context();
     Map<String, String> options = new LinkedHashMap<>();
-    totals.forEach((id, amount) -> options.put(id, id + ": " + context.format(amount)));
+    totals.forEach(
+        (id, amount) -> options.put(id, Names.ofPayment(id) + ": " + context.format(amount)));
     Html inputs =
         tag(
             "div",
@@ -100,7 +102,7 @@ public record CorrectPaymentAction(OrderForm form, Map<String, Money> totals) {
     String text =
         context.translate(
                 Message.CORRECT_REVIEW,
-                payment.getKey(),
+                Names.ofPayment(payment.getKey()),
                 context.format(payment.getValue()),
                 context.format(total))
             + after.map(order -> " " + effect(order)).orElse("");
@@ -147,7 +149,7 @@ public record CorrectPaymentAction(OrderForm form, Map<String, Money> totals) {
     Money total = total();
     return form.payments()
         .correctPayment(form.order().id(), payment.getKey(), total)
-        .map(after -> result(total).withDetail(payment.getKey()));
+        .map(after -> result(total).withDetail(Names.ofPayment(payment.getKey())));
   }
 
   /** Finds the correction that this form has made in another process. */

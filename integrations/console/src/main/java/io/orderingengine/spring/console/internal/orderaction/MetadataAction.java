@@ -8,16 +8,19 @@ import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
 import io.orderingengine.spring.console.internal.action.Preview;
 import io.orderingengine.spring.console.internal.order.OrderForm;
+import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.user.User;
 import io.orderingengine.value.Outcome;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +101,7 @@ public record MetadataAction(OrderForm form) {
                     entry -> html.textArea(field(entry.getKey()), entry.getKey(), entry.getValue()))
                 .toList(),
             html.hint(Message.METADATA_HINT),
+            emailKey(metadata).map(key -> html.hint(Message.EMAIL_HINT, key)).orElse(null),
             html.field(NEW_KEY, Message.NEW_KEY, ""),
             html.textArea(NEW_VALUE, form.context().translate(Message.NEW_VALUE), ""));
     return new PreparedAction(form.target(), inputs, () -> change(metadata))
@@ -116,7 +120,9 @@ public record MetadataAction(OrderForm form) {
         (key, value) -> {
           String typed = form.context().parameters().get(field(key));
           if (typed != null && !normalized(typed).equals(normalized(value))) {
-            changes.put(key, normalized(typed).isEmpty() ? null : checked(field(key), key));
+            changes.put(
+                key,
+                normalized(typed).isEmpty() && mayRemove(key) ? null : checked(field(key), key));
           }
         });
     String key = form.context().parameter(NEW_KEY);
@@ -126,6 +132,10 @@ public record MetadataAction(OrderForm form) {
     if (!key.isEmpty()) {
       changes.put(key, checked(NEW_VALUE, key));
     }
+    // If the order's change then fails, the same form completes the correction.
+    emailKey(stored)
+        .filter(email -> changes.get(email) != null)
+        .ifPresent(this::changeCustomersEmail);
     return form.orders()
         .changeMetadata(form.order().id(), changes)
         .map(
@@ -134,8 +144,37 @@ public record MetadataAction(OrderForm form) {
                     .withDetail(String.join(", ", changes.keySet())));
   }
 
+  private boolean mayRemove(String key) {
+    return !OrderStates.hasUnitsToShip(form.order())
+        || !form.context().rules().addressKeys().contains(key);
+  }
+
+  private User customer() {
+    return form.engine().users().find(form.order().userId()).orElseThrow();
+  }
+
+  /** Returns the key that repeats the customer's email address, which the search uses. */
+  private Optional<String> emailKey(Map<String, String> stored) {
+    String email = customer().email();
+    return stored.keySet().stream()
+        .filter(key -> stored.getOrDefault(key, "").equalsIgnoreCase(email))
+        .findFirst();
+  }
+
+  private void changeCustomersEmail(String key) {
+    String email = form.context().parameter(field(key));
+    if (!email.matches("[^@\\s]+@[^@\\s]+")) {
+      throw new InvalidInputException(field(key), form.context().translate(Message.INVALID_EMAIL));
+    }
+    User customer = customer();
+    form.engine().users().change(customer.id(), customer.name(), email).orElseThrow();
+  }
+
   private String checked(String field, String key) {
     String value = normalized(form.context().parameter(field));
+    if (value.isEmpty()) {
+      throw new InvalidInputException(field, form.context().translate(Message.ADDRESS_LINE_EMPTY));
+    }
     if (length(key) > MAX_KEY) {
       throw tooLong(NEW_KEY, MAX_KEY);
     }

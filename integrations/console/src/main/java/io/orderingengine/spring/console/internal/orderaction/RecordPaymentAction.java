@@ -4,6 +4,7 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.payment.ConflictingPaymentEvent;
 import io.orderingengine.payment.PaymentOfAnotherOrder;
 import io.orderingengine.payment.Payments;
@@ -17,6 +18,7 @@ import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
+import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.SubmissionCache;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -69,6 +71,7 @@ public record RecordPaymentAction(OrderForm form, PageContext context, Payments 
                 .map(this::describe)
                 .toList(),
             wayOut,
+            due.isPositive() || form.order().topsUpBalance() ? null : nothingDue(),
             form.html().field(REFERENCE, Message.BANK_REFERENCE, ""),
             // The amount is what has arrived, so an outdated form keeps it even if it is untouched.
             form.html().field(AMOUNT, Message.AMOUNT, due.isPositive() ? context.plain(due) : ""),
@@ -78,10 +81,17 @@ public record RecordPaymentAction(OrderForm form, PageContext context, Payments 
         .withReplay(() -> repeat(reference(form.version()), context.positiveAmount(AMOUNT)));
   }
 
+  private Html nothingDue() {
+    boolean hasEnded = form.order().status() == OrderStatus.CANCELLED;
+    return Html.note(
+        "review", context.translate(hasEnded ? Message.PAYMENT_TOO_LATE : Message.PAYMENT_NOT_DUE));
+  }
+
   private Html describe(Transfer transfer) {
     String amount = context.format(transfer.amount());
     return Html.note(
-        "review", context.translate(Message.OTHER_PAYMENT, amount, transfer.paymentId()));
+        "review",
+        context.translate(Message.OTHER_PAYMENT, amount, Names.ofPayment(transfer.paymentId())));
   }
 
   /**

@@ -4,12 +4,16 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.action.PreparedAction;
+import io.orderingengine.spring.console.internal.action.Review;
 import io.orderingengine.spring.console.internal.order.OptionUnits;
 import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.order.OrderStates;
@@ -20,10 +24,12 @@ import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.SearchText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +100,7 @@ public record ShipmentActions(OrderingEngine engine) {
                 ActionResult.from(
                     form.keyedOrders().ship(order.id(), entered(form, hasLeft), context.keyOrNew()),
                     ActionResult::of))
+        .withReview(review(form))
         .offeredIf(
             isPossible, context.translate(hasLeft ? Message.ONLY_AFTER_REVERSAL : notShippable))
         .withEngineReplay();
@@ -161,13 +168,37 @@ public record ShipmentActions(OrderingEngine engine) {
                 Message.TRACKING_NUMBER,
                 Objects.requireNonNullElse(shipment.reference(), ""));
     return new PreparedAction(
-        form.target(),
-        tag("div", tag("p", items(order, shipment)), field),
-        () ->
-            form.orders()
-                .withReason(context.reason(change))
-                .changeShipmentReference(order.id(), shipment.id(), typed.isEmpty() ? null : typed)
-                .map(after -> ActionResult.fromVersions(order, after).withDetail(change)));
+            form.target(),
+            tag("div", tag("p", items(order, shipment)), field),
+            () ->
+                form.orders()
+                    .withReason(context.reason(change))
+                    .changeShipmentReference(
+                        order.id(), shipment.id(), typed.isEmpty() ? null : typed)
+                    .map(after -> ActionResult.fromVersions(order, after).withDetail(change)))
+        .withReview(review(form));
+  }
+
+  private Review review(OrderForm form) {
+    String number = form.context().parameter(TRACKING);
+    try {
+      return otherHolder(engine.orders(), form.order().id(), number, form.context())
+          .map(Review::required)
+          .orElse(Review.NONE);
+    } catch (InvalidArgumentException reportedOnSubmit) {
+      return Review.NONE;
+    }
+  }
+
+  /** Says which other order has a tracking number already. */
+  public static Optional<String> otherHolder(
+      Orders orders, OrderId own, String number, PageContext context) {
+    return Stream.of(number)
+        .filter(typed -> !SearchText.foldReference(typed).isEmpty())
+        .flatMap(typed -> orders.searchByShipmentReference(typed, 2).stream())
+        .filter(order -> !order.id().equals(own))
+        .findFirst()
+        .map(order -> context.translate(Message.TRACKING_EARLIER, order.id()));
   }
 
   private static String noted(@Nullable String tracking) {

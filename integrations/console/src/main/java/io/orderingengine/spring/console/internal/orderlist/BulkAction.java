@@ -50,9 +50,9 @@ public record BulkAction(
   static final Duration QUOTE_TIME_LIMIT = Duration.ofSeconds(25);
 
   /**
-   * The time limit for one batch of orders when console.js sends the request. It is short so that
-   * the page can show progress. Other clients get the longer {@link #BATCH_TIME}, which is still
-   * below a typical proxy timeout.
+   * The time limit for one batch of orders when bulk.js sends the request. It is short so that the
+   * page can show progress. Other clients get the longer {@link #BATCH_TIME}, which is still below
+   * a typical proxy timeout.
    */
   private static final Duration SHORT_BATCH_TIME = Duration.ofSeconds(1);
 
@@ -75,8 +75,7 @@ public record BulkAction(
     Html back = html.link(command.list(), Message.BACK);
     return html.section(
         type.title,
-        OrdersPage.filterEntity(engine, html),
-        new OrderListFilter(engine, context, clock).conditions(html),
+        selection(html),
         review.parts().choice(),
         shown.isEmpty()
             ? tag("p", context.translate(Message.NO_ORDERS))
@@ -99,6 +98,13 @@ public record BulkAction(
                     ? Html.NOTHING
                     : tag("h3", context.translate(Message.ORDERS)),
                 review.table()));
+  }
+
+  private Html selection(LocalizedHtml html) {
+    return tag(
+        "div",
+        OrdersPage.filterEntity(engine, html),
+        new OrderListFilter(engine, html.context(), clock).conditions(html));
   }
 
   private @Nullable Html rest(BulkReview review, LocalizedHtml html) {
@@ -149,7 +155,7 @@ public record BulkAction(
     actionLog.add(
         context,
         type.title,
-        tag("span", context.parameters(OrderListFilter.FIELDS).toString()),
+        PreparedAction.afterCommit(() -> selection(html), Html.NOTHING),
         run.failure == null ? summary : summary + ". " + run.failure);
     return run.failure == null
         ? PageResponse.page(HttpStatus.OK, progress(command, html, run))

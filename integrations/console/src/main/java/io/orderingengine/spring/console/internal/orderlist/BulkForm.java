@@ -43,8 +43,18 @@ record BulkForm(BulkType type, LocalizedHtml html, Collection<DisplayedOrder> or
     return html.form(
         "act",
         fields,
-        Map.of("data-interrupted", context.translate(Message.INTERRUPTED)),
+        Map.of(
+            "data-interrupted",
+            context.translate(Message.INTERRUPTED),
+            "data-signed-out",
+            context.translate(
+                type == BulkType.SHIP
+                    ? Message.NOT_SHIPPED_SIGNED_OUT
+                    : Message.NOT_DONE_SIGNED_OUT),
+            "data-sign-in",
+            context.translate(Message.SIGN_IN)),
         inputs,
+        Html.tag("script", Map.of("type", "module", "src", "bulk.js")),
         html.buttons(type.title, label(button, orders.size(), context) + payout, back));
   }
 }

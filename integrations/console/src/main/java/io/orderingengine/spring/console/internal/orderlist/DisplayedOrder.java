@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * encoding.
  *
  * @param refund the amount that the action refunds to the customer
- * @param units what a {@link UnitRefund} takes off the order; empty for other actions
+ * @param units what a {@link UnitRefund} takes off the order, or a shipment's {@link ParcelMark};
+ *     empty for other actions
  */
 public record DisplayedOrder(OrderId id, long version, Money refund, String units) {
   public DisplayedOrder(OrderId id, long version, Money refund) {

@@ -7,9 +7,11 @@ import io.orderingengine.report.OpenInvoice;
 import io.orderingengine.report.Reports;
 import io.orderingengine.spring.console.internal.order.DisplayedItems;
 import io.orderingengine.spring.console.internal.order.ListedStates;
+import io.orderingengine.spring.console.internal.order.OrderMoney;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
 import io.orderingengine.spring.console.internal.page.Addresses;
+import io.orderingengine.spring.console.internal.page.CsvFile;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
@@ -18,6 +20,7 @@ import io.orderingengine.spring.console.internal.page.PageReadLimiter;
 import io.orderingengine.spring.console.internal.page.StatusBadge;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Instant;
@@ -28,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +87,51 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
                 invoice.order().toPay(),
                 new LocalizedHtml(context)
                     .actionLink("confirm", Message.RECORD_PAYMENT, invoice.order(), Map.of())),
+        () -> invoiceTotal(new LocalizedHtml(context)),
         context);
+  }
+
+  private Html invoiceTotal(LocalizedHtml html) {
+    PageContext context = html.context();
+    Page<OpenInvoice> all =
+        engine
+            .reports()
+            .openInvoices(context.zone(), PageRequest.oldestFirst(PageRequest.MAX_SIZE));
+    Money due = OrderMoney.sum(all.items().stream().map(each -> each.order().toPay()));
+    Message total = all.next().isEmpty() ? Message.INVOICES_TOTAL : Message.OLDEST_INVOICES_TOTAL;
+    return Html.note(
+        "links count",
+        List.of(
+            Html.tag("b", context.translate(total, all.items().size(), context.format(due))),
+            html.link(Addresses.OPEN_INVOICES + ".csv", Message.EXPORT)));
+  }
+
+  public CsvFile openInvoiceFile(PageContext context) {
+    return new CsvFile(
+        "open-invoices.csv",
+        Stream.of(
+                Message.ORDER,
+                Message.EXTERNAL_ID,
+                Message.CUSTOMER_ID,
+                Message.INVOICE_DATE,
+                Message.DUE_DATE,
+                Message.AMOUNT_DUE,
+                Message.DOCUMENT_KEY)
+            .map(context::label)
+            .toList(),
+        Page.stream(
+                PageRequest.oldestFirst(PageRequest.MAX_SIZE),
+                page -> engine.reports().openInvoices(context.zone(), page))
+            .map(
+                each ->
+                    Arrays.asList(
+                        each.order().id().value(),
+                        each.order().externalId(),
+                        each.order().userId().value(),
+                        each.issuedOn(),
+                        each.dueOn(),
+                        each.order().toPay(),
+                        each.key())));
   }
 
   private static Object dueDate(OpenInvoice invoice, PageContext context) {
@@ -176,7 +225,7 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
         Links.to(order.id()),
         time,
         Links.toCustomer(engine, order),
-        ListedStates.withHolds(context, order),
+        ListedStates.of(engine, List.of(order)).state(context, order),
         DisplayedItems.of(engine, order).summary(),
         order.toPay(),
         nextSteps(new LocalizedHtml(context), order));
@@ -212,6 +261,15 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
       List<Message> columns,
       Function<T, List<@Nullable Object>> row,
       PageContext context) {
+    return show(list, columns, row, () -> Html.NOTHING, context);
+  }
+
+  private <T> Html show(
+      Listing<T> list,
+      List<Message> columns,
+      Function<T, List<@Nullable Object>> row,
+      Supplier<Html> summary,
+      PageContext context) {
     var html = new LocalizedHtml(context);
     return reads.read(
         () -> {
@@ -219,6 +277,7 @@ public record OpenWorkLists(OrderingEngine engine, PageReadLimiter reads) {
           return html.section(
               list.title,
               html.hint(list.hint),
+              summary.get(),
               html.table(columns, page.items().stream().map(row).toList()),
               html.nextPageLink(list.path + "?from=", page));
         },

@@ -56,6 +56,11 @@ final class OrderListFilter {
   };
 
   private static final List<OrderState> STATES = List.of(OrderState.values());
+
+  /** The states that can hide a hold. Refunded orders have no index, and their own list. */
+  private static final Set<OrderState> HELD =
+      Set.of(OrderState.ON_HOLD, OrderState.AWAITING_PAYMENT, OrderState.PAYMENT_REVERSED);
+
   private static final int BATCH_SIZE = 500;
   private static final long UNLIMITED_HOURS = 400_000;
   private static final Comparator<Order> NEWEST_FIRST =
@@ -121,7 +126,11 @@ final class OrderListFilter {
   }
 
   private boolean isOldestFirst() {
-    return isToShip() || isWaiting() || state().equals(OrderState.ON_HOLD.name());
+    return isToShip() || isWaiting() || isOnHold();
+  }
+
+  private boolean isOnHold() {
+    return state().equals(OrderState.ON_HOLD.name());
   }
 
   private String state() {
@@ -150,6 +159,8 @@ final class OrderListFilter {
     Set<OrderState> states = EnumSet.copyOf(allowed);
     if (isWaiting()) {
       states.retainAll(Set.of(OrderState.AWAITING_SHIPMENT));
+    } else if (isOnHold()) {
+      states.retainAll(HELD);
     } else if (!state().isEmpty()) {
       states.retainAll(
           Set.of(
@@ -170,7 +181,7 @@ final class OrderListFilter {
     }
     var query = new OrderQuery(states, null, null, coupon, since, before);
     if (!hasGoods()) {
-      return List.of(query);
+      return isOnHold() ? states.stream().map(query::inState).toList() : List.of(query);
     }
     List<OrderQuery> ofOptions = options().stream().map(query::withOption).toList();
     return allowed.equals(OrderStates.CANCELLABLE)
@@ -226,7 +237,8 @@ final class OrderListFilter {
     Money maxTotal = has("most") ? context.amount("most") : Money.of(Long.MAX_VALUE);
     return order ->
         order.paymentAmount().compareTo(minTotal) >= 0
-            && order.paymentAmount().compareTo(maxTotal) <= 0;
+            && order.paymentAmount().compareTo(maxTotal) <= 0
+            && (!isOnHold() || OrderStates.isOnHold(order));
   }
 
   /**

@@ -76,7 +76,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
         filter.isToShip()
             ? new ShippingList(engine, html)
                 .of(found.orders(), isCounted ? searched : all(context), filter.hasLeftOutWaiting())
-            : table(html, found.orders()),
+            : table(engine, html, found.orders()),
         found.next() != null && found.orders().size() < PAGE_SIZE
             ? Html.note("notice", context.translate(Message.SEARCH_UNFINISHED))
             : null,
@@ -158,7 +158,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
     return id <= 0 ? null : Links.to(type, id, name.apply(id).orElse("" + id));
   }
 
-  private Html table(LocalizedHtml html, List<Order> orders) {
+  public static Html table(OrderingEngine engine, LocalizedHtml html, List<Order> orders) {
     ListedStates states = ListedStates.of(engine, orders);
     Function<Order, DisplayedItems> items = DisplayedItems.of(engine, orders);
     return html.table(
@@ -170,12 +170,16 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
             Message.ITEMS,
             Message.TOTAL),
         OrderWithAccount.read(engine, orders)
-            .map(each -> row(html.context(), each, states, items.apply(each.order())))
+            .map(each -> row(engine, html.context(), each, states, items.apply(each.order())))
             .toList());
   }
 
-  private List<Object> row(
-      PageContext context, OrderWithAccount listed, ListedStates states, DisplayedItems items) {
+  private static List<Object> row(
+      OrderingEngine engine,
+      PageContext context,
+      OrderWithAccount listed,
+      ListedStates states,
+      DisplayedItems items) {
     Order order = listed.order();
     return List.of(
         Links.to(order.id()),

@@ -28,7 +28,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -60,6 +59,7 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
   private record Batch(
       List<DisplayedOrder> printed,
       List<Order> ready,
+      Map<OrderId, Map<String, String>> metadata,
       Map<OrderId, Message> obstacles,
       String next) {}
 
@@ -80,9 +80,12 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
                 MAX_SLIPS,
                 SEARCH_TIME_LIMIT);
     PageRequest next = found.next();
+    Map<OrderId, Map<String, String>> metadata =
+        engine.orders().metadata(found.orders().stream().map(Order::id).toList());
     return new Batch(
-        BulkShipment.displayed(found.orders()),
+        new BulkShipment(engine, clock, context).displayed(found.orders(), metadata),
         found.orders(),
+        metadata,
         Map.of(),
         next == null ? "" : next.token());
   }
@@ -96,30 +99,34 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
         new BatchReads(engine)
             .waitingForStock(details.values().stream().map(OrderDetails::order).toList());
     List<Order> ready = new ArrayList<>();
+    Map<OrderId, Map<String, String>> metadata = new HashMap<>();
     Map<OrderId, Message> obstacles = new HashMap<>();
     for (DisplayedOrder shown : printed) {
-      Order order = context.require(Optional.ofNullable(details.get(shown.id()))).order();
-      Message obstacle = BulkShipment.obstacle(order, shown.version(), waiting);
-      if (obstacle == null && OrderStates.canShip(order)) {
-        ready.add(order);
+      OrderDetails now = context.require(Optional.ofNullable(details.get(shown.id())));
+      Message obstacle = new BulkShipment(engine, clock, context).obstacle(shown, now, waiting);
+      if (obstacle == null) {
+        ready.add(now.order());
+        metadata.put(shown.id(), now.metadata());
       } else {
-        obstacles.put(order.id(), Objects.requireNonNullElse(obstacle, Message.NOTHING_TO_SHIP));
+        obstacles.put(shown.id(), obstacle);
       }
     }
-    return new Batch(printed, ready, obstacles, context.parameter(NEXT));
+    return new Batch(printed, ready, metadata, obstacles, context.parameter(NEXT));
   }
 
   private Html slips(PageContext context) {
     Batch batch = context.parameter(PRINTED).isEmpty() ? current(context) : earlier(context);
-    Map<OrderId, Map<String, String>> metadata =
-        engine.orders().metadata(batch.ready().stream().map(Order::id).toList());
+
     Map<ProductOptionId, ProductOption> options = options(batch.ready());
     List<PackingSlip> slips =
         batch.ready().stream()
             .map(
                 order ->
                     new PackingSlip(
-                        order, metadata.getOrDefault(order.id(), Map.of()), options, context))
+                        order,
+                        batch.metadata().getOrDefault(order.id(), Map.of()),
+                        options,
+                        context))
             .toList();
     return tag(
         "div",
@@ -189,13 +196,15 @@ public record PackingSlipsPage(OrderingEngine engine, PageReadLimiter reads, Clo
                 Map.of());
     List<DisplayedOrder> skipped =
         batch.printed().stream().filter(each -> batch.obstacles().containsKey(each.id())).toList();
+    List<DisplayedOrder> ready =
+        batch.printed().stream().filter(each -> !skipped.contains(each)).toList();
     return tag(
         "div",
         Map.of("data-address", address(batch, context)),
         html.hint(Message.SHIP_SLIPS_HINT),
         batch.ready().isEmpty()
             ? List.of(fields, back)
-            : new BulkForm(BulkType.SHIP, html, BulkShipment.displayed(batch.ready()), back)
+            : new BulkForm(BulkType.SHIP, html, ready, back)
                 .first(Map.of("skipped", DisplayedOrder.encode(skipped)), List.of(fields)));
   }
 

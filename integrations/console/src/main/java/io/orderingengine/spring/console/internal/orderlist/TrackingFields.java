@@ -5,7 +5,9 @@ import static io.orderingengine.spring.console.internal.text.Html.tag;
 import io.orderingengine.exception.InvalidArgumentException;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
+import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
@@ -111,16 +113,22 @@ record TrackingFields(PageContext context) {
   }
 
   /** Returns the fields again if a number is invalid or a new duplicate, and otherwise null. */
-  @Nullable Html objection(List<OrderId> orders) {
+  @Nullable Html objection(Orders stored, List<OrderId> orders) {
     List<OrderId> packed = orders.stream().filter(id -> !isOmitted(id)).toList();
-    List<OrderId> twice = duplicates(packed);
+    Map<OrderId, String> problems = new LinkedHashMap<>();
+    packed.stream()
+        .filter(this::isValid)
+        .forEach(
+            id ->
+                ShipmentActions.otherHolder(stored, id, number(id), context)
+                    .ifPresent(text -> problems.put(id, text)));
+    duplicates(packed).forEach(id -> problems.put(id, context.translate(Message.TRACKING_TWICE)));
+    List<OrderId> twice = List.copyOf(problems.keySet());
     Set<String> noticed = new HashSet<>(List.of(context.parameter(NOTICED).split("_", -1)));
     if (twice.stream().map(this::mark).allMatch(noticed::contains)
         && packed.stream().allMatch(this::isValid)) {
       return null;
     }
-    Map<OrderId, String> problems = new LinkedHashMap<>();
-    twice.forEach(id -> problems.put(id, context.translate(Message.TRACKING_TWICE)));
     packed.stream()
         .filter(id -> !isValid(id))
         .forEach(id -> problems.put(id, context.translate(Message.TRACKING_INVALID)));

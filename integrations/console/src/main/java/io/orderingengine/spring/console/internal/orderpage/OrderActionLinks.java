@@ -146,6 +146,8 @@ record OrderActionLinks(OrderForm form, OrderWithAccount books, List<OrderHistor
         hasTransfer() && !CorrectPaymentAction.read(form).totals().isEmpty(),
         CorrectPaymentAction.CODE,
         Message.CORRECT_PAYMENT);
+    // Money can arrive for any order. If none is expected, the link comes last.
+    all.putIfAbsent("confirm", Message.RECORD_PAYMENT);
     return all;
   }
 

@@ -8,6 +8,7 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.OpenWork;
+import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.DashboardTile;
@@ -38,8 +39,9 @@ record OpenWorkSection(
   Html html(List<Html> warnings, Html lastAudit, boolean isAudited) {
     OpenWork work = engine.reports().openWork();
     List<Html> tiles = toShip();
-    onHold().ifPresent(tiles::add);
-    tiles.add(awaitingPayment());
+    Page<Order> unpaid = newest(OrderState.AWAITING_PAYMENT);
+    onHold(unpaid, work).ifPresent(tiles::add);
+    tiles.add(awaitingPayment(unpaid));
     int transfers = (int) pending.stream().filter(PendingRefund::awaitsTransfer).count();
     if (transfers > 0) {
       tiles.add(
@@ -124,20 +126,35 @@ record OpenWorkSection(
             refunds.stuck(PageRequest.oldestFirst(OpenWork.MAX_COUNT)).items().size());
   }
 
-  private Optional<Html> onHold() {
+  private Page<Order> newest(OrderState state) {
+    return engine
+        .orders()
+        .page(OrderQuery.all().inState(state), PageRequest.newestFirst(MAX_ORDERS));
+  }
+
+  private Optional<Html> onHold(Page<Order> unpaid, OpenWork work) {
     OrderState state = OrderState.ON_HOLD;
-    Page<Order> page =
-        engine.orders().page(OrderQuery.all().inState(state), PageRequest.oldestFirst(MAX_ORDERS));
-    return Optional.of(page.items().size())
+    List<Page<Order>> pages = new ArrayList<>(List.of(unpaid, newest(state)));
+    if (work.reversedOrders() > 0) {
+      pages.add(newest(OrderState.PAYMENT_REVERSED));
+    }
+    return Optional.of(
+            pages.stream()
+                .flatMap(page -> page.items().stream())
+                .filter(OrderStates::isOnHold)
+                .count())
         .filter(count -> count > 0)
-        .map(count -> tile(state, count, page.next().isPresent()))
+        .map(
+            count ->
+                tile(
+                    state,
+                    count.intValue(),
+                    pages.stream().anyMatch(page -> page.next().isPresent())))
         .map(tile -> tile.link("orders?state=" + state, "is-notice"));
   }
 
-  private Html awaitingPayment() {
+  private Html awaitingPayment(Page<Order> page) {
     OrderState state = OrderState.AWAITING_PAYMENT;
-    Page<Order> page =
-        engine.orders().page(OrderQuery.all().inState(state), PageRequest.newestFirst(MAX_ORDERS));
     return tile(state, page.items().size(), page.next().isPresent())
         .link("orders?state=" + state, page.items().isEmpty() ? "is-closed" : "is-open");
   }

@@ -15,6 +15,7 @@ public final class Addresses {
   public static final String TO_SHIP = "orders?state=" + OrderState.AWAITING_SHIPMENT;
   public static final String PACKING_SLIPS = "packing-slips";
   public static final String OPEN_INVOICES = "open-invoices";
+  public static final String PRODUCT_SALES = "product-sales";
 
   private Addresses() {}
 

@@ -101,7 +101,7 @@ public record LocalizedHtml(PageContext context) {
     return value;
   }
 
-  /** Renders a time in UTC, which console.js converts to the browser's time zone. */
+  /** Renders a time in UTC, which console.js converts to the shop's time zone. */
   public static Html time(Instant time) {
     return tag("time", Map.of("datetime", time), time.truncatedTo(ChronoUnit.SECONDS));
   }

@@ -5,6 +5,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.coupon.Coupon;
 import io.orderingengine.order.OrderItem;
+import io.orderingengine.payment.Transfer;
 import io.orderingengine.user.User;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -44,6 +45,11 @@ public final class Names {
    */
   public static String of(OrderItem item) {
     return Objects.requireNonNullElse(item.name(), "" + item.optionId());
+  }
+
+  /** Returns a payment's id, or a transfer's reference as it was entered. */
+  public static String ofPayment(String id) {
+    return Transfer.isTransfer(id) ? id.substring(Transfer.paymentIdOf("").length()) : id;
   }
 
   /** Returns whether the customer was erased. Only an erasure leaves a user without a name. */

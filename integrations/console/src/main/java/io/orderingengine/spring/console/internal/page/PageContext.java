@@ -272,12 +272,13 @@ public record PageContext(
       return translate(Message.ABOVE_DUE, format(debt.waivable()));
     }
     if (rejection instanceof PaymentOfAnotherOrder other) {
-      return translate(Message.REFERENCE_TAKEN, other.paymentId(), other.orderId());
+      return translate(
+          Message.REFERENCE_TAKEN, Names.ofPayment(other.paymentId()), other.orderId());
     }
     if (rejection instanceof ConflictingPaymentEvent conflict) {
       return translate(
           Message.REFERENCE_DIFFERS,
-          conflict.event().paymentId(),
+          Names.ofPayment(conflict.event().paymentId()),
           format(conflict.recordedAmount()));
     }
     if (rejection instanceof NotEditable edit) {

@@ -18,6 +18,7 @@ import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.EntityType;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.InvalidInputException;
@@ -200,10 +201,10 @@ public record PendingRefundActions(OrderForm form, PendingRefund refund) {
             .definitionList(
                 Message.ORDER, Links.to(order.id()),
                 Message.AMOUNT, refund.amount(),
-                Message.REFERENCE, refund.paymentId(),
+                Message.REFERENCE, Names.ofPayment(refund.paymentId()),
                 Message.STATUS, status(refund),
                 Message.LAST_ERROR, lastError(refund));
-    ActionResult done = result.withDetail(amount() + ", " + refund.paymentId());
+    ActionResult done = result.withDetail(amount() + ", " + Names.ofPayment(refund.paymentId()));
     Payments payments = form.engine().payments().ifVersion(order.version());
     return new PreparedAction(
         new PreparedAction.ActionTarget(next, form.name(), seen, facts, Html.NOTHING),

@@ -9,6 +9,7 @@ import io.orderingengine.spring.console.internal.order.OrderForm;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
+import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
 import io.orderingengine.spring.console.internal.text.Html;
@@ -85,7 +86,7 @@ public record RefundsPage(OrderingEngine engine, PageReadLimiter reads) implemen
         tag("div", Links.to(order.id()), tag("div", Links.toCustomer(engine, order))),
         refund.amount(),
         tag("span", Map.of("class", "whole-words"), reason),
-        refund.paymentId(),
+        Names.ofPayment(refund.paymentId()),
         refund.createdAt(),
         refund.awaitsTransfer()
             ? PendingRefundActions.transfer(html.context(), refund)

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The columns with the charges in the report and the exports. */
+/** The columns with the charges in the exports. */
 public final class ChargeColumns {
   public static final List<Message> TITLES =
       List.of(Message.CHARGES_COLLECTED, Message.CHARGES_REFUNDED, Message.UNALLOCATED);

@@ -233,7 +233,10 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     List<Message> columns =
         new ArrayList<>(join(Message.DATE, FIGURES.stream().map(figure -> figure.title)));
     columns.add(Message.WAIVED);
-    columns.addAll(charges.isEmpty() ? List.of() : ChargeColumns.TITLES);
+    columns.addAll(
+        charges.isEmpty()
+            ? List.of()
+            : List.of(Message.CHARGES_COLLECTED, Message.CHARGES_REFUNDED));
     return Html.wide(html.table(columns, rows));
   }
 
@@ -242,11 +245,19 @@ public record ReportsPage(OrderingEngine engine, PageReadLimiter reads, Clock cl
     List<@Nullable Object> cells =
         new ArrayList<>(join(title, FIGURES.stream().map(figure -> figure.of(totals))));
     cells.add(waived);
-    return charges == null ? cells : ChargeColumns.append(cells, charges);
+    cells.addAll(charges == null ? List.of() : List.of(charges.collected(), charges.refunded()));
+    return cells;
   }
 
   private static <T> List<T> join(T first, Stream<? extends T> others) {
     return Stream.<T>concat(Stream.of(first), others).toList();
+  }
+
+  public Html productSales(PageContext context) {
+    return reads.read(
+        () -> new ProductSalesReport(engine, period(context), context).page(),
+        PageReadLimiter.SCAN_TIMEOUT,
+        context);
   }
 
   public CsvFile journalFile(PageContext context) {

@@ -22,10 +22,18 @@ import org.springframework.web.servlet.function.ServerRequest;
  * @param path the path of the page
  * @param base the path of the console
  * @param user the name of the signed-in user, or null
+ * @param canLogOut false if the browser sends the login with each request
  * @param isPosted whether the page is the response to a submitted form
  */
 record PageLayout(
-    String path, String base, @Nullable String user, boolean isPosted, PageContext context) {
+    String path,
+    String base,
+    @Nullable String user,
+    boolean canLogOut,
+    boolean isPosted,
+    PageContext context) {
+  static final String LOG_OUT = "log-out";
+
   /** The titles of the pages whose first heading is missing at times, or names only a part. */
   private static final Map<String, Message> TITLES =
       Map.of(
@@ -50,6 +58,8 @@ record PageLayout(
           "/" + Addresses.PACKING_SLIPS,
           List.of("shipping.css"),
           "/reports",
+          List.of("reports.css"),
+          "/" + Addresses.PRODUCT_SALES,
           List.of("reports.css"));
 
   static PageLayout of(ServerRequest request, PageContext context) {
@@ -58,6 +68,7 @@ record PageLayout(
         path.endsWith("/") ? path.substring(0, path.length() - 1) : path,
         path.substring(0, path.lastIndexOf(Addresses.CONSOLE) + Addresses.CONSOLE.length()),
         request.principal().map(Principal::getName).orElse(null),
+        request.headers().firstHeader("Authorization") == null,
         request.method().equals(HttpMethod.POST),
         context);
   }
@@ -85,7 +96,8 @@ record PageLayout(
         tag(
             "body",
             isPosted ? Map.of("data-posted", true) : null,
-            path.equals(base + "/" + Addresses.PACKING_SLIPS) ? null : header(),
+            Map.of("data-zone", zone()),
+            hasHeader() ? header() : null,
             refreshSeconds == 0 ? null : outdated("stopped", Message.STOPPED, null),
             refreshSeconds == 0
                 ? null
@@ -98,9 +110,24 @@ record PageLayout(
                 Map.of("data-refresh", refreshSeconds),
                 ActionResultType.banner(context),
                 isRightToLeft ? content.rightToLeft() : content),
+            hasHeader()
+                ? tag(
+                    "form",
+                    Map.of("id", LOG_OUT, "method", "post", "action", LOG_OUT),
+                    context.csrfField())
+                : null,
             context.money().currency() == null
                 ? tag("footer", Map.of("class", "hint"), context.translate(Message.SMALLEST_UNIT))
                 : null));
+  }
+
+  private boolean hasHeader() {
+    return !path.equals(base + "/" + Addresses.PACKING_SLIPS);
+  }
+
+  /** Names the zone as browsers do, which know neither "Z" nor "GMT+9". */
+  private String zone() {
+    return context.zone().normalized().getId().replaceFirst("^Z$", "UTC");
   }
 
   /**
@@ -146,6 +173,9 @@ record PageLayout(
         user == null
             ? null
             : tag("span", Map.of("class", "user"), context.translate(Message.SIGNED_IN, user)),
+        user != null && canLogOut
+            ? tag("button", Map.of("form", LOG_OUT), context.translate(Message.LOG_OUT))
+            : null,
         navigation());
   }
 

@@ -14,11 +14,13 @@ import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderQuery;
 import io.orderingengine.payment.Transfer;
 import io.orderingengine.spring.console.internal.catalog.CouponView;
 import io.orderingengine.spring.console.internal.catalog.ProductView;
 import io.orderingengine.spring.console.internal.catalog.ProductsPage;
 import io.orderingengine.spring.console.internal.customer.CustomerView;
+import io.orderingengine.spring.console.internal.orderlist.OrdersPage;
 import io.orderingengine.spring.console.internal.orderpage.OrderView;
 import io.orderingengine.spring.console.internal.page.Addresses;
 import io.orderingengine.spring.console.internal.page.ConsolePage;
@@ -39,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -325,9 +328,31 @@ record SearchPage(OrderingEngine engine, PageReadLimiter reads, Clock clock)
   private Stream<Html> byEmail(String address, Views views) {
     List<User> users =
         address.indexOf('@') < 1 ? List.of() : engine.users().searchByEmail(address, DEFAULT_LIMIT);
-    return users.size() < 2
-        ? users.stream().map(views::of)
-        : Stream.of(customers(users, DEFAULT_LIMIT, address, views.html));
+    return users.size() < 2 ? users.stream().map(views::of) : ordersOf(users, address, views.html);
+  }
+
+  /** Lists the newest orders of customers who share an address, as a returning guest's do. */
+  private Stream<Html> ordersOf(List<User> users, String address, LocalizedHtml html) {
+    List<Order> orders =
+        users.stream()
+            .map(user -> OrderQuery.all().ofUser(user.id()))
+            .flatMap(
+                query ->
+                    engine
+                        .orders()
+                        .page(query, PageRequest.newestFirst(DEFAULT_LIMIT))
+                        .items()
+                        .stream())
+            .sorted(Comparator.comparing(Order::createdAt).reversed())
+            .toList();
+    boolean namesEveryone =
+        users.size() < DEFAULT_LIMIT
+            && orders.stream().map(Order::userId).distinct().count() == users.size();
+    return Stream.of(
+        orders.isEmpty()
+            ? Html.NOTHING
+            : html.section(Message.ORDERS, OrdersPage.table(engine, html, orders)),
+        namesEveryone ? Html.NOTHING : customers(users, DEFAULT_LIMIT, address, html));
   }
 
   /** Prefers exact matches. A payment reference may have been stored with invisible spaces. */

@@ -1,21 +1,18 @@
 package io.orderingengine.examples.shop.storefront;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.examples.shop.ShopSettings;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class FormRulesTest {
-  private final FormRules everywhere =
-      new FormRules(
+final class CountriesTest {
+  private final Countries everywhere =
+      new Countries(
           new ShopSettings(
               "Acme",
               Currency.getInstance("USD"),
@@ -28,14 +25,13 @@ final class FormRulesTest {
 
   @Test
   void shopWithoutAListOffersAllCountriesAndNoOthers() {
-    assertThat(everywhere.countries()).contains("Germany", "South Korea").hasSizeGreaterThan(200);
-    assertThatThrownBy(() -> everywhere.check(Map.of("country", "Narnia")))
-        .isInstanceOf(CustomerException.class);
+    assertThat(everywhere.offered()).contains("Germany", "South Korea").hasSizeGreaterThan(200);
+    assertThat(everywhere.accepts("Narnia")).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"United States", "germany", "US", "USA", "UK", "Deutschland"})
-  void olderFormsMayNameACountryInOtherWays(String country) {
-    assertThatCode(() -> everywhere.check(Map.of("country", country))).doesNotThrowAnyException();
+  void scriptMayNameACountryInOtherWays(String country) {
+    assertThat(everywhere.accepts(country)).isTrue();
   }
 }
