@@ -156,4 +156,11 @@ final class ChangedOrderTest extends StorefrontFixture {
 
     assertThat(page(id).text()).contains("You pay on delivery.").doesNotContain("Pay $");
   }
+
+  @Test
+  void invoiceNamesItsTerm() {
+    OrderId id = staff.acceptOnTerms(OrderId.of(buy(plate)), 14).orElseThrow().id();
+
+    assertThat(page(id).text()).contains("Please pay within 14 days", "Pay $");
+  }
 }

@@ -86,4 +86,18 @@ final class BulkTrackingTest {
     shop.submitForm(again, typed);
     assertThat(shipped()).startsWith("1Z-1", "1z1");
   }
+
+  @Test
+  void correctedNumberShipsAtOnce() throws Exception {
+    shop.engine
+        .orders()
+        .ship(orders.get(0).id(), NewShipment.ofRest().reference("1Z1"), "k")
+        .orElseThrow();
+    String again =
+        shop.submitForm(shop.loadedPage("act?do=ship&id=" + orders.get(1).id()), "tracking", "1Z1");
+
+    shop.submitForm(again, "tracking", "1Z2");
+
+    assertThat(shipped()).containsExactly("1Z1", "1Z2");
+  }
 }

@@ -155,4 +155,12 @@ final class EditPagesTest {
     assertThat(shop.text("act?do=cancel-orders&state=AWAITING_PAYMENT&option=" + sizes.get(0)))
         .contains("only its edit is not");
   }
+
+  @Test
+  void listAndLogTellWhatIsLeft() throws Exception {
+    shop.reviewAndSubmit(form("Edit order"), remove(), "1");
+
+    assertThat(shop.text("orders")).contains("|2 × Shirt, S|Now: 1 × Shirt, S|");
+    assertThat(shop.text("actions")).contains("Now: 1 × Shirt, S");
+  }
 }

@@ -173,7 +173,7 @@ final class StorefrontInBrowserTest {
     click("#change-items", "Show the difference");
     visit.browser.executeScript(
         "document.querySelectorAll('.units input').forEach((field, i) => field.value = i == 0 ? 2 : 0)");
-    click("#show-difference", "Remove 1 × Pocket T-shirt, XL");
+    click("#show-difference", "Remove 1 × Acme Pocket T-shirt, XL");
     look("change");
     click("#confirm-change", "we ship your order as it was");
     look("change-unpaid");

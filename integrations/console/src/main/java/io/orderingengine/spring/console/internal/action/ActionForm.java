@@ -78,6 +78,7 @@ record ActionForm(Message title, PageContext context) {
     }
     String shown = context.parameter(REVIEWED);
     if (context.parameter(PageContext.SEEN).isEmpty()
+        || action.review().equals(Review.NO_OBJECTION)
         || (shown.isEmpty() && !action.review().isRequired())) {
       return false;
     }

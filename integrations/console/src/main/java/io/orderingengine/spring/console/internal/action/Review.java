@@ -20,6 +20,9 @@ public record Review(
     @Nullable Html receipt) {
   public static final Review NONE = optional("");
 
+  /** The values need no review, even if the form has shown one for earlier values. */
+  public static final Review NO_OBJECTION = new Review("", false, null, Html.NOTHING);
+
   public static Review required(String text) {
     return new Review(text, !text.isEmpty(), null, null);
   }

@@ -8,6 +8,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderItem;
 import io.orderingengine.spring.console.internal.page.Names;
 import io.orderingengine.spring.console.internal.page.PageContext;
+import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,17 @@ public record DisplayedItems(Order order, List<Exchange> exchanges) {
         .filter(item -> item.quantity() > exchangedUnits(item))
         .map(item -> (item.quantity() - exchangedUnits(item)) + " × " + Names.of(item))
         .collect(Collectors.joining(", "));
+  }
+
+  /** Adds what is left, if some units were removed or returned. */
+  public Object summaryAndRest(PageContext context) {
+    String rest = remaining(order);
+    return rest.isEmpty() || rest.equals(summary())
+        ? summary()
+        : Html.tag(
+            "span",
+            summary(),
+            Html.tag("div", Html.tag("small", context.translate(Message.ITEMS_NOW, rest))));
   }
 
   /** Lists the units that were neither refunded nor exchanged. */

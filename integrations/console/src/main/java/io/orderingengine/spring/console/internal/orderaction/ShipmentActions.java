@@ -184,9 +184,9 @@ public record ShipmentActions(OrderingEngine engine) {
     try {
       return otherHolder(engine.orders(), form.order().id(), number, form.context())
           .map(Review::required)
-          .orElse(Review.NONE);
+          .orElse(Review.NO_OBJECTION);
     } catch (InvalidArgumentException reportedOnSubmit) {
-      return Review.NONE;
+      return Review.NO_OBJECTION;
     }
   }
 

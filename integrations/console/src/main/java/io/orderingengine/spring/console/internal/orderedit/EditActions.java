@@ -117,7 +117,9 @@ public record EditActions(OrderForm form) {
       return ActionResult.of(ActionResultType.EDIT_PENDING, after.toPay().amount());
     }
     return refunding(
-        ActionResult.of(ActionResultType.EDITED).withDetail(DisplayedItems.remaining(after)),
+        ActionResult.of(ActionResultType.EDITED)
+            .withDetail(
+                form.context().translate(Message.ITEMS_NOW, DisplayedItems.remaining(after))),
         after);
   }
 

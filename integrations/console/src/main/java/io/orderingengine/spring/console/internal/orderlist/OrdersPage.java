@@ -186,7 +186,7 @@ public record OrdersPage(OrderingEngine engine, PageReadLimiter reads, Clock clo
         order.createdAt(),
         Links.toCustomer(engine, order),
         states.status(context, listed),
-        items.summary(),
+        items.summaryAndRest(context),
         order.paymentAmount());
   }
 }
