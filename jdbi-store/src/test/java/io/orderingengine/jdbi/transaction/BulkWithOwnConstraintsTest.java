@@ -50,7 +50,7 @@ class BulkWithOwnConstraintsTest {
 
       assertThat(rejected).containsOnlyKeys(5, 7, 15, 25, 35, 45, 55);
       assertThat(rejected.get(7)).containsIgnoringCase("no_bob");
-      assertThat(rejected.get(55)).containsIgnoringCase("one_email");
+      assertThat(rejected.get(55)).containsIgnoringCase("one_email").doesNotContain("conn=");
       assertThat(engine.users().search("Ada", 100)).hasSize(53);
       assertThat(commits).as("only the first duplicate gets 100 attempts").hasValueLessThan(350);
     }

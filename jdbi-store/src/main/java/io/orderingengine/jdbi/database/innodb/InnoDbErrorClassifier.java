@@ -88,10 +88,14 @@ record InnoDbErrorClassifier(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Also drops the SQL text, which MariaDB's driver can append in a line of its own. */
+  /**
+   * Also drops what MariaDB's driver adds: the SQL text, and the connection's id, with which a bulk
+   * job would not recognize a repeated violation.
+   */
   @Override
   public String withoutValues(SQLException e) {
-    String message = String.valueOf(e.getMessage()).replaceFirst("(?s)\nQuery is: .*", "");
+    String message =
+        String.valueOf(e.getMessage()).replaceAll("(?s)^\\(conn=\\d+\\) |\nQuery is: .*", "");
     if (e.getErrorCode() == SYNTAX_ERROR) {
       return message.replaceAll("(?<=['\"])[0-9a-f]{2,}", "...");
     }
