@@ -179,7 +179,7 @@ final class StorefrontInBrowserTest {
     look("change-unpaid");
     payByCard();
 
-    await("Removed: 1 × Pocket T-shirt, XL");
+    await("Removed: 1 × Acme Pocket T-shirt, XL");
     look("changed");
   }
 
