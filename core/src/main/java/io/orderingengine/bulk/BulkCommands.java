@@ -26,7 +26,7 @@ import io.orderingengine.value.Money;
  *
  * <p>Only the engine implements this interface, and any version may add methods.
  */
-public interface BulkCommands {
+public interface BulkCommands extends BulkShipping {
   /** Adds a product, like {@link Catalog#add(NewProduct, String)}. */
   BulkCommand<Product> addProduct(NewProduct product, String key);
 

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param limit the maximum number of rows, at least 1
  */
 public record Keyset(boolean newestFirst, @Nullable Position after, int limit) {
+  /** The number of items from which a page of orders is {@linkplain #isFull full}. */
+  public static final int ORDER_ITEMS = 20_000;
+
   private static final Comparator<Position> OLDEST_FIRST =
       Comparator.comparing(Position::createdAt).thenComparingLong(Position::id);
 
@@ -32,6 +35,25 @@ public record Keyset(boolean newestFirst, @Nullable Position after, int limit) {
         .sorted(Comparator.comparing(place, order))
         .limit(limit)
         .toList();
+  }
+
+  /** Sorts the orders, and returns the requested page up to the order that makes it full. */
+  public List<OrderRows> pageOfOrders(Stream<OrderRows> orders) {
+    List<OrderRows> page = page(orders, OrderRows::order);
+    int size = 0;
+    for (long items = 0; size < page.size() && items < ORDER_ITEMS; size++) {
+      items += page.get(size).items().size();
+    }
+    return page.subList(0, size);
+  }
+
+  /**
+   * Returns whether more orders may follow a page, because it has reached the {@link #limit} or
+   * {@link #ORDER_ITEMS}.
+   */
+  public boolean isFull(List<OrderRows> page) {
+    return page.size() >= limit
+        || page.stream().mapToLong(order -> order.items().size()).sum() >= ORDER_ITEMS;
   }
 
   private static Position place(Row row) {

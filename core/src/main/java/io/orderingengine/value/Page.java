@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /**
  * One page of a list. Immutable.
  *
- * @param items the items of this page, in the requested order
+ * @param items the items of this page, in the requested order. A page of orders ends early once
+ *     they have 20,000 order items
  * @param next the request for the next page, or empty if this is the last page
  */
 public record Page<T>(List<T> items, Optional<PageRequest> next) {

@@ -176,6 +176,14 @@ public abstract class CommandContractSuite {
   }
 
   @Nested
+  class BulkShipping extends BulkShippingContract {
+    @Override
+    protected StoreFixture newFixture() {
+      return CommandContractSuite.this.newFixture();
+    }
+  }
+
+  @Nested
   class StockFeeds extends StockFeedContract {
     @Override
     protected StoreFixture newFixture() {

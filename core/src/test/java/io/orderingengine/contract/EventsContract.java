@@ -9,6 +9,7 @@ import io.orderingengine.MaintenanceSettings;
 import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.RunningMaintenance;
+import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.ConcurrentCallers;
 import io.orderingengine.contract.support.TestMaintenance;
@@ -17,6 +18,7 @@ import io.orderingengine.event.Delivery;
 import io.orderingengine.event.EventType;
 import io.orderingengine.event.OrderingEvent;
 import io.orderingengine.event.WaitingEvents;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
@@ -25,10 +27,12 @@ import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
+import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -39,6 +43,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -383,5 +388,22 @@ public abstract class EventsContract extends StoreContract {
             tuple(EventType.ORDER_PLACED, Money.of(20), null, null, null),
             tuple(EventType.ORDER_MONEY_CHANGED, null, Money.of(5), null, null),
             tuple(EventType.ORDER_PARTLY_SHIPPED, null, null, null, parcel));
+  }
+
+  @Test
+  @Tag("storage")
+  void eventsOfAnOrderOvertakeABacklogOfTheCatalog() {
+    engine.inBulk(
+        IntStream.range(0, 1_300).boxed().toList(),
+        (bulk, i) -> bulk.addProduct(NewProduct.named("Mug", Money.of(1), 1), "" + i),
+        (i, outcome) -> outcome.orElseThrow());
+    Checkout cart = cart(user(100), option(1, 13), 1);
+    Stream.generate(() -> engine.orders().checkout(cart)).limit(13).forEach(Outcome::orElseThrow);
+    List<EventType> delivered = Collections.synchronizedList(new ArrayList<>());
+
+    deliverDespiteFailures(Delivery.to(event -> delivered.add(event.type())));
+
+    assertThat(delivered).hasSizeGreaterThan(2_600);
+    assertThat(delivered.subList(0, 1_050)).filteredOn(EventType.ORDER_PAID::equals).hasSize(13);
   }
 }

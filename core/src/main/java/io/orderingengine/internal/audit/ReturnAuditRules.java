@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.orderingengine.balance.BalanceEntryType;
+import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The audit rules for refund and restock values that have no matching total in the order row. */
 final class ReturnAuditRules {
@@ -72,12 +74,16 @@ final class ReturnAuditRules {
         chunk.stream()
             .filter(row -> row.orderId() != null)
             .collect(groupingBy(row -> requireNonNullElse(row.orderId(), 0L)));
-    for (OrderRows order : queries.orders(RowIds.of(byOrder.keySet(), id -> id))) {
-      long id = order.order().id();
+    Map<Long, Long> givenBack =
+        OrderBatches.of(RowIds.of(byOrder.keySet(), id -> id), queries).stream()
+            .flatMap(ids -> queries.orders(ids).stream())
+            .collect(Collectors.toMap(order -> order.order().id(), ReturnAuditRules::givenBack));
+    for (Map.Entry<Long, Long> order : givenBack.entrySet()) {
+      long id = order.getKey();
       long units =
           byOrder.getOrDefault(id, List.of()).stream().mapToLong(StockAdjustmentRow::units).sum();
       restocked.actual(id, units);
-      restocked.expected(id, Math.max(0, Math.min(units, givenBack(order))));
+      restocked.expected(id, Math.max(0, Math.min(units, order.getValue())));
     }
   }
 

@@ -44,7 +44,7 @@ record PayoutSources(long balance, long debts, List<PrefetchedOrder> topUps) {
       List<OrderRows> orders = queries.orders(userId.value(), page);
       debts = Math.addExact(debts, debts(orders, queries));
       orders.stream().filter(PayoutSources::isToppedUp).forEach(paid::add);
-      page = orders.size() < PAGE_SIZE ? null : after(orders.get(PAGE_SIZE - 1).order());
+      page = page.isFull(orders) ? after(orders.get(orders.size() - 1).order()) : null;
     }
     long wanted = Math.min(amount.amount(), balance - debts);
     return new PayoutSources(balance, debts, covering(wanted, paid, queries));

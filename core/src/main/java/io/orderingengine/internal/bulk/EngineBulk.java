@@ -2,6 +2,7 @@ package io.orderingengine.internal.bulk;
 
 import io.orderingengine.bulk.BulkCommand;
 import io.orderingengine.bulk.BulkCommands;
+import io.orderingengine.bulk.BulkShipping;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductOption;
@@ -17,11 +18,14 @@ import io.orderingengine.internal.engine.command.KeyedCommand;
 import io.orderingengine.internal.engine.gateway.BulkItem;
 import io.orderingengine.internal.engine.gateway.BulkJob;
 import io.orderingengine.internal.order.OrderGateway;
+import io.orderingengine.internal.order.ParcelLines;
 import io.orderingengine.internal.order.PaymentLines;
 import io.orderingengine.internal.order.mapper.Transfers;
 import io.orderingengine.internal.user.EngineUsers;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Shipment;
 import io.orderingengine.payment.PaymentEvent;
 import io.orderingengine.support.Require;
 import io.orderingengine.user.NewUser;
@@ -42,12 +46,14 @@ public final class EngineBulk implements BulkCommands {
   private final OrderGateway orders;
   private final PriceList prices;
   private final PaymentLines payments;
+  private final ParcelLines parcels;
   private final Set<String> usedKeys = ConcurrentHashMap.newKeySet();
 
   public EngineBulk(OrderGateway orders) {
     this.orders = orders;
     prices = new PriceList(orders.reader());
     payments = new PaymentLines(orders);
+    parcels = new ParcelLines(orders);
   }
 
   public <I, T> void run(
@@ -101,6 +107,21 @@ public final class EngineBulk implements BulkCommands {
     BulkCommand<Order> command = payments.transfer(orderId, reference, amount);
     requireFirst("reference", Transfers.fold(reference));
     return command;
+  }
+
+  @Override
+  public BulkCommand<Shipment> ship(OrderId orderId, NewShipment shipment, String key) {
+    return parcels.ship(orderId, shipment, key);
+  }
+
+  @Override
+  public BulkShipping ifVersion(long version) {
+    return parcels.ifVersion(version);
+  }
+
+  @Override
+  public BulkShipping withReason(String reason) {
+    return parcels.withReason(reason);
   }
 
   private void requireFirst(String name, String key) {

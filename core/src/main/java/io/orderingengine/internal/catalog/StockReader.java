@@ -12,10 +12,8 @@ import io.orderingengine.spi.Row;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StockAdjustmentRow;
 import io.orderingengine.spi.StoreQueries;
-import io.orderingengine.spi.WaitingUnits;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -55,13 +53,6 @@ public final class StockReader {
         .collect(
             Collectors.toUnmodifiableMap(
                 row -> ProductOptionId.of(row.productDetailId()), IncomingStockRow::units));
-  }
-
-  public List<WaitingUnits> waiting(RowIds orders) {
-    return orders.isEmpty()
-        ? List.of()
-        : reader.read(
-            queries -> queries.mayHaveWaitingUnits() ? queries.waitingUnits(orders) : List.of());
   }
 
   public Page<StockEntry> history(ProductOptionId id, PageRequest request) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The reads of an erasure, which also see past the snapshot of the application's transaction. */
 record LatestRows(QueryGateway reader) {
   private static final int PAGE_SIZE = 200;
+  private static final int ORDERS_PER_PAGE = 50;
 
   <R> R read(Function<StoreQueries, R> query) {
     return reader.readLatest(query, reader.deadline());
@@ -43,7 +44,17 @@ record LatestRows(QueryGateway reader) {
     }
   }
 
+  /** Reads small pages, because a store may not be able to end a page early while it locks. */
   void visitOrders(UserId user, Predicate<List<OrderRows>> visitor) {
-    visit(null, (queries, page) -> queries.orders(user.value(), page), OrderRows::order, visitor);
+    var next = new Keyset(false, null, ORDERS_PER_PAGE);
+    while (true) {
+      Keyset keyset = next;
+      List<OrderRows> page = read(queries -> queries.orders(user.value(), keyset));
+      if (page.isEmpty() || !visitor.test(page) || !keyset.isFull(page)) {
+        return;
+      }
+      Position last = QueryGateway.position(page.get(page.size() - 1).order());
+      next = new Keyset(false, last, ORDERS_PER_PAGE);
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.orderingengine.order.OrderChanged;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OutsidePaymentRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.RowKeys;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.Table;
@@ -17,6 +18,7 @@ import io.orderingengine.value.AmountOutOfRange;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Rejection;
 import java.time.Instant;
+import java.util.Map;
 
 /**
  * A command that applies an {@link OrderOperation} to a prefetched order.
@@ -93,5 +95,10 @@ record OrderCommand<T>(
   @Override
   public T read(StoreQueries queries, long resultId, Instant now) {
     return requireVisible(operation.requireIdempotency().reader().read(resultId, queries));
+  }
+
+  @Override
+  public Map<Long, T> readAll(StoreQueries queries, RowIds resultIds, Instant now) {
+    return operation.requireIdempotency().reader().readAll(resultIds, queries);
   }
 }

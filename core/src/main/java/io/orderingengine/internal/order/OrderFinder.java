@@ -2,6 +2,7 @@ package io.orderingengine.internal.order;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderSelection;
@@ -9,6 +10,7 @@ import io.orderingengine.internal.order.mapper.StoredOrder;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.CommandKeyRow;
+import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RowIds;
@@ -74,25 +76,33 @@ public record OrderFinder(QueryGateway reader, @Nullable UserId caller) {
   /** Loads the visible orders, and converts each with its public form. */
   public <R> List<R> loadAs(
       RowIds ids, OrderSelection selection, BiFunction<LoadedOrder, Order, R> view) {
-    return reader.read(
-        queries ->
-            visible(OrderLoader.load(ids, selection, queries)).stream()
-                .map(
-                    loaded ->
-                        view.apply(loaded, shown(OrderConverter.order(StoredOrder.of(loaded)))))
-                .toList());
+    return OrderBatches.read(
+            ids,
+            reader,
+            (batch, queries) ->
+                visible(OrderLoader.load(batch, selection, queries)).stream()
+                    .map(
+                        loaded ->
+                            view.apply(loaded, shown(OrderConverter.order(StoredOrder.of(loaded)))))
+                    .toList())
+        .toList();
   }
 
+  /** Reads a page, which ends early if its orders have many items. */
   public Page<Order> pageOfStored(PageRequest request, QueryGateway.PageQuery<StoredOrder> query) {
-    return reader.page(
-        request,
-        (queries, keyset) ->
-            query.rows(queries, keyset).stream()
-                .map(OrderConverter::order)
-                .map(this::shown)
-                .toList(),
-        order -> new Position(order.createdAt(), order.id().value()),
-        Function.identity());
+    Page<StoredOrder> page =
+        reader.page(request, query, OrderFinder::position, Function.identity());
+    List<StoredOrder> found = page.items();
+    long items = found.stream().mapToLong(order -> order.rows().items().size()).sum();
+    Optional<PageRequest> next =
+        items < Keyset.ORDER_ITEMS
+            ? page.next()
+            : Optional.of(request.after(position(found.get(found.size() - 1))));
+    return new Page<>(found, next).map(order -> shown(OrderConverter.order(order)));
+  }
+
+  private static Position position(StoredOrder order) {
+    return QueryGateway.position(order.rows().order());
   }
 
   /** Returns the ids without those of other users' orders. The shop needs no query for that. */

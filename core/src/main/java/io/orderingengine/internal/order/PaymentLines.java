@@ -4,6 +4,7 @@ import io.orderingengine.internal.engine.command.BatchLookup;
 import io.orderingengine.internal.engine.command.Command;
 import io.orderingengine.internal.engine.gateway.BulkItem;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.Transfers.Spellings;
@@ -60,7 +61,8 @@ public final class PaymentLines {
         lookup, new Line(Require.present("orderId", orderId), references, operation));
   }
 
-  private List<Command<Order>> commands(List<Line> lines, StoreQueries queries) {
+  private List<Command<Order>> commands(List<Line> offered, StoreQueries queries) {
+    List<Line> lines = OrderBatches.first(offered, line -> line.orderId.value(), queries);
     var stored =
         Spellings.read(lines.stream().flatMap(line -> line.references.stream()).toList(), queries);
     RowIds ids = RowIds.of(lines, line -> line.orderId.value());

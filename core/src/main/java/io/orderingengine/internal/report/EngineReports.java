@@ -3,14 +3,22 @@ package io.orderingengine.internal.report;
 import io.orderingengine.balance.Balance;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.event.DelayedEvents;
+import io.orderingengine.internal.engine.gateway.PagedCount;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.event.DelayedEventsReader;
 import io.orderingengine.internal.order.OrderFinder;
 import io.orderingengine.internal.order.OrderSearch;
+import io.orderingengine.internal.order.history.DetailsView;
+import io.orderingengine.internal.order.history.MoneyWalk;
+import io.orderingengine.internal.order.history.OrderAccounts;
+import io.orderingengine.internal.order.history.OrderTaxes;
 import io.orderingengine.internal.order.ledger.RefundRetryState;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
+import io.orderingengine.internal.order.mapper.OrderBatches;
+import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.user.UserConverter;
 import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.Charges;
 import io.orderingengine.report.Invoice;
@@ -22,9 +30,11 @@ import io.orderingengine.report.PeriodBalances;
 import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.PeriodTotals;
 import io.orderingengine.report.ProductSales;
+import io.orderingengine.report.ReportedOrder;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.Shortage;
 import io.orderingengine.spi.ProductOptionRow;
+import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.support.Require;
 import io.orderingengine.value.Money;
@@ -34,8 +44,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +57,7 @@ import java.util.stream.Stream;
  *
  * @param grace how long open payments keep an overdue order from expiring
  */
-public record EngineReports(OrderFinder orders, Duration grace) implements Reports {
+public record EngineReports(OrderFinder finder, Duration grace) implements Reports {
   private static final Duration MAX_REFUND_AGE = Duration.ofHours(1);
 
   /**
@@ -51,8 +65,6 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
    * maintenance is running, orders expire much sooner than this.
    */
   private static final Duration MAX_EXPIRY_DELAY = Duration.ofMinutes(5);
-
-  private static final PageRequest COUNT_PAGE = PageRequest.newestFirst(OpenWork.MAX_COUNT);
 
   @Override
   public PeriodTotals totals(LocalDate first, LocalDate last, ZoneId zone) {
@@ -106,20 +118,46 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
     return new PaymentEventReader(reader(), ReportDays.of(first, last, zone)).highestIdFirst();
   }
 
+  @Override
+  public List<ReportedOrder> orders(Collection<OrderId> orderIds) {
+    Map<OrderId, ReportedOrder> found =
+        OrderBatches.read(OrderFinder.idsOf(orderIds), reader(), EngineReports::reported)
+            .collect(Collectors.toMap(each -> each.account().orderId(), each -> each));
+    return orderIds.stream().distinct().map(found::get).filter(Objects::nonNull).toList();
+  }
+
+  private static List<ReportedOrder> reported(RowIds ids, StoreQueries queries) {
+    DetailsView view = DetailsView.FOR_SHOP;
+    return MoneyWalk.read(ids, view.selection().and(OrderTaxes.PARTS), queries).stream()
+        .map(
+            walk ->
+                walk.derive(
+                    () ->
+                        new ReportedOrder(
+                            view.of(
+                                walk.loaded(), walk.notes(), OrderConverter.order(walk.order())),
+                            OrderAccounts.of(walk))))
+        .toList();
+  }
+
   private QueryGateway reader() {
-    return orders.reader();
+    return finder.reader();
   }
 
   @Override
   public OpenWork openWork() {
     return new OpenWork(
-        stuckRefunds(COUNT_PAGE).items().size(),
-        reversedOrders(COUNT_PAGE).items().size(),
-        overdueOrders(COUNT_PAGE).items().size(),
-        shortages(COUNT_PAGE).items().size(),
-        deadLetters(COUNT_PAGE).items().size(),
-        refundedUnshippedOrders(COUNT_PAGE).items().size(),
-        strandedBalances(COUNT_PAGE).items().size());
+        count(this::stuckRefunds),
+        count(this::reversedOrders),
+        count(this::overdueOrders),
+        count(this::shortages),
+        count(this::deadLetters),
+        count(this::refundedUnshippedOrders),
+        count(this::strandedBalances));
+  }
+
+  private static int count(Function<PageRequest, Page<?>> list) {
+    return PagedCount.upTo(OpenWork.MAX_COUNT, list);
   }
 
   @Override
@@ -147,18 +185,18 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
 
   @Override
   public Page<Order> reversedOrders(PageRequest request) {
-    return orders.pageOfStored(request, OrderSearch::reversed);
+    return finder.pageOfStored(request, OrderSearch::reversed);
   }
 
   @Override
   public Page<Order> refundedUnshippedOrders(PageRequest request) {
-    return orders.pageOfStored(request, OrderSearch::refundedUnshipped);
+    return finder.pageOfStored(request, OrderSearch::refundedUnshipped);
   }
 
   @Override
   public Page<OpenInvoice> openInvoices(ZoneId zone, PageRequest request) {
     Require.present("zone", zone);
-    Page<Order> page = orders.pageOfStored(request, OrderSearch::openInvoices);
+    Page<Order> page = finder.pageOfStored(request, OrderSearch::openInvoices);
     return new Page<>(new InvoiceReader(reader()).open(page.items(), zone), page.next());
   }
 
@@ -166,7 +204,7 @@ public record EngineReports(OrderFinder orders, Duration grace) implements Repor
   public Page<Order> overdueOrders(PageRequest request) {
     Instant time = storable(reader().now().minus(MAX_EXPIRY_DELAY));
     Instant withOpenPayments = storable(time.minus(grace));
-    return orders.pageOfStored(
+    return finder.pageOfStored(
         request, (queries, keyset) -> OrderSearch.overdue(time, withOpenPayments, queries, keyset));
   }
 

@@ -2,14 +2,18 @@ package io.orderingengine.internal.report;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.history.MoneyWalk;
+import io.orderingengine.internal.order.history.OrderHistories;
 import io.orderingengine.internal.order.history.OrderTaxes;
+import io.orderingengine.internal.order.mapper.CorrectionRows;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.report.Invoice;
 import io.orderingengine.report.OpenInvoice;
@@ -28,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the invoices of a period, in {@link TimeSlices}, and those of orders. Thread-safe. */
 record InvoiceReader(QueryGateway reader) {
+
+  /** A slice keeps only the documents of its orders, which are small. */
+  private static final int MAX_ORDERS = 20_000;
+
   /** An order's documents of one instant stay in their sequence. */
   private static final Comparator<Invoice> OLDEST_FIRST =
       Comparator.comparing(Invoice::issuedAt).thenComparing(each -> each.orderId().value());
@@ -35,17 +43,28 @@ record InvoiceReader(QueryGateway reader) {
   private static final OrderSelection WITH_SHIPMENTS =
       OrderSelection.of(OrderParts.of(OrderPart.SHIPMENTS));
 
+  /**
+   * The documents of an order that was paid once, and still is, need only its money and parcels.
+   */
+  private static final OrderSelection FOR_DOCUMENTS =
+      OrderSelection.of(
+              OrderParts.NONE,
+              rows ->
+                  rows.order().status() == OrderStatus.PAID && !CorrectionRows.mayBeReopened(rows)
+                      ? OrderParts.NONE
+                      : OrderHistories.WHOLE.parts().apply(rows))
+          .and(OrderSelection.of(OrderTaxes.PARTS.and(OrderPart.SHIPMENTS)));
+
   Stream<Invoice> of(ReportDays period) {
-    return new TimeSlices<>(period, this::find).lines();
+    return new TimeSlices<>(period, MAX_ORDERS, this::find).lines();
   }
 
   private TimeSlices.Found<Invoice> find(Instant from, Instant before, int limit) {
+    RowIds moved = reader.read(queries -> queries.ordersWithMovements(from, before));
     RowIds orders =
-        reader.read(
-            queries ->
-                queries
-                    .ordersWithMovements(from, before)
-                    .and(queries.ordersWithUnpaidShipments(from, before)));
+        moved.size() >= limit
+            ? moved
+            : moved.and(reader.read(queries -> queries.ordersWithUnpaidShipments(from, before)));
     return new TimeSlices.Found<>(
         orders.size(),
         () ->
@@ -59,11 +78,10 @@ record InvoiceReader(QueryGateway reader) {
   /** Returns the latest invoice of each order, all of which are unpaid. */
   List<OpenInvoice> open(List<Order> orders, ZoneId zone) {
     Map<Long, LoadedOrder> loaded =
-        RowIds.of(orders, order -> order.id().value())
-            .chunks()
-            .flatMap(
-                ids ->
-                    reader.read(queries -> OrderLoader.load(ids, WITH_SHIPMENTS, queries)).stream())
+        OrderBatches.read(
+                RowIds.of(orders, order -> order.id().value()),
+                reader,
+                (ids, queries) -> OrderLoader.load(ids, WITH_SHIPMENTS, queries))
             .collect(Collectors.toMap(LoadedOrder::id, order -> order));
     Map<OrderId, Invoice> afterPayment =
         latestInvoices(loaded.values().stream().filter(LoadedOrder::mayHaveBeenPaid).toList());
@@ -112,10 +130,8 @@ record InvoiceReader(QueryGateway reader) {
   }
 
   private Stream<MoneyWalk> walks(RowIds orders) {
-    return orders
-        .chunks()
-        .map(ids -> reader.read(queries -> MoneyWalk.readWhole(ids, OrderTaxes.PARTS, queries)))
-        .flatMap(List::stream);
+    return OrderBatches.read(
+        orders, reader, (ids, queries) -> MoneyWalk.read(ids, FOR_DOCUMENTS, queries));
   }
 
   private static Stream<Invoice> documentsOf(MoneyWalk walk) {

@@ -10,8 +10,11 @@ import java.util.stream.Stream;
 
 /** Reads the journal in {@link TimeSlices}. Thread-safe. */
 record JournalReader(QueryGateway reader) {
+
+  private static final int MAX_ROWS = 2_000;
+
   Stream<JournalLine> lines(ReportDays period) {
-    return new TimeSlices<>(period, this::find).lines();
+    return new TimeSlices<>(period, MAX_ROWS, this::find).lines();
   }
 
   private TimeSlices.Found<JournalLine> find(Instant from, Instant before, int limit) {

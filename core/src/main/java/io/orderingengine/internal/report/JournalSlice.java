@@ -4,6 +4,7 @@ import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.history.OrderTaxes;
+import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Row;
@@ -47,7 +48,7 @@ record JournalSlice(QueryGateway reader, Instant from, Instant before) {
             .and(RowIds.of(byOrder.keySet(), Long::longValue))
             .and(reader.read(queries -> queries.writtenOffOrders(from, before)));
     List<JournalLine> ofOrders = new ArrayList<>();
-    for (RowIds batch : orders.chunks().toList()) {
+    for (RowIds batch : OrderBatches.of(orders, reader)) {
       for (MoneyWalk walk :
           reader.read(queries -> MoneyWalk.readWhole(batch, OrderTaxes.PARTS, queries))) {
         List<BalanceHistoryRow> own =

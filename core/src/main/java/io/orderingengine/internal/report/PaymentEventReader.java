@@ -3,6 +3,7 @@ package io.orderingengine.internal.report;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
+import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
@@ -27,20 +28,17 @@ record PaymentEventReader(QueryGateway reader, ReportDays period) {
           .expecting(OrderParts.LEDGER.and(OrderPart.CHANGES));
 
   Stream<OrderPayments> highestIdFirst() {
-    List<RowIds> batches =
-        new ArrayList<>(
-            reader
-                .read(queries -> queries.ordersWithMovements(period.start(), period.end()))
-                .chunks()
-                .toList());
+    RowIds orders =
+        reader.read(queries -> queries.ordersWithMovements(period.start(), period.end()));
+    List<RowIds> batches = new ArrayList<>(OrderBatches.of(orders, reader));
     Collections.reverse(batches);
-    return batches.stream()
-        .flatMap(
-            ids ->
-                reader.read(queries -> OrderLoader.loadAll(ids, PARTS, queries)).stream()
-                    .sorted(Comparator.comparingLong(LoadedOrder::id).reversed()))
-        .map(order -> order.derive(() -> eventsOf(order)))
-        .flatMap(Optional::stream);
+    return batches.stream().flatMap(this::eventsOf);
+  }
+
+  private Stream<OrderPayments> eventsOf(RowIds batch) {
+    return reader.read(queries -> OrderLoader.loadAll(batch, PARTS, queries)).stream()
+        .sorted(Comparator.comparingLong(LoadedOrder::id).reversed())
+        .flatMap(order -> order.derive(() -> eventsOf(order)).stream());
   }
 
   private Optional<OrderPayments> eventsOf(LoadedOrder order) {

@@ -10,11 +10,10 @@ import java.util.stream.Stream;
 
 /**
  * Reads a report's lines in slices of time. The first slice is a day long. Slices grow while they
- * have few rows, and shrink until they have few enough, so only the lines of a single instant can
- * exceed that number. Thread-safe.
+ * have few rows, and shrink until they have fewer than {@code maxRows}, so only the lines of a
+ * single instant can exceed that number. Thread-safe.
  */
-record TimeSlices<T>(ReportDays period, Source<T> source) {
-  private static final int MAX_ROWS = 2_000;
+record TimeSlices<T>(ReportDays period, int maxRows, Source<T> source) {
   private static final long FIRST_MICROS = TimeUnit.DAYS.toMicros(1);
   private static final long MAX_MICROS = TimeUnit.DAYS.toMicros(16);
   private static final int MAX_GROWTH = 4;
@@ -56,9 +55,9 @@ record TimeSlices<T>(ReportDays period, Source<T> source) {
   private Slice<T> read(Instant from, long maxMicros) {
     long micros = Math.min(maxMicros, ChronoUnit.MICROS.between(from, period.end()));
     Instant before = from.plus(micros, ChronoUnit.MICROS);
-    int limit = micros <= 1 ? Integer.MAX_VALUE : MAX_ROWS;
+    int limit = micros <= 1 ? Integer.MAX_VALUE : maxRows;
     Found<T> found = source.find(from, before, limit);
-    long forHalf = micros * (MAX_ROWS / 2) / Math.max(1, found.rows());
+    long forHalf = micros * (maxRows / 2) / Math.max(1, found.rows());
     long nextMicros = Math.max(1, Math.min(forHalf, Math.min(micros * MAX_GROWTH, MAX_MICROS)));
     return found.rows() >= limit
         ? read(from, nextMicros)

@@ -47,6 +47,7 @@ final class ApiLayoutTest {
           "returnCoupon",
           "searchByExternalId",
           "searchByShipmentReference",
+          "usedShipmentReferences",
           "voidShipment",
           "waitingUnits",
           "withoutRestocking");

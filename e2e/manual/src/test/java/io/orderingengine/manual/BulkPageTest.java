@@ -10,6 +10,9 @@ import io.orderingengine.catalog.StockLevel;
 import io.orderingengine.catalog.StockLine;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.NewCoupon;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.testing.OrderingEngineExtension;
 import io.orderingengine.testing.TestShop;
 import io.orderingengine.user.NewUser;
@@ -22,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -139,5 +143,40 @@ final class BulkPageTest {
 
     assertThat(problems).hasSize(2).allMatch(problem -> problem.endsWith("INVALID_ITEM"));
     assertThat(engine.coupons().find(spring).orElseThrow().remaining()).isEqualTo(7);
+  }
+
+  private record Parcel(OrderId orderId, String trackingNumber) {}
+
+  // tag::carrierFile[]
+  void recordParcels(List<Parcel> parcels) {
+    engine.inBulk(
+        parcels,
+        (bulk, parcel) -> {
+          var shipment = NewShipment.ofRest().reference(parcel.trackingNumber()).alreadyLeft();
+          String key = parcel.orderId() + "-" + parcel.trackingNumber();
+          return bulk.ship(parcel.orderId(), shipment, key);
+        },
+        (parcel, outcome) -> outcome.rejection().ifPresent(reason -> report(parcel, reason)));
+  }
+
+  // end::carrierFile[]
+
+  @Test
+  void repeatedCarrierFileShipsEachOrderOnceEvenIfTwoShareAParcel() {
+    Checkout cart =
+        Checkout.by(shop.user("Ada", 900).id()).item(shop.product("Mug", 100, 9).id(), 1);
+    List<Parcel> file =
+        Stream.generate(() -> new Parcel(engine.orders().checkout(cart).orElseThrow().id(), "1Z1"))
+            .limit(2)
+            .toList();
+    engine.orders().hold(file.get(1).orderId(), "too late").orElseThrow();
+
+    recordParcels(file);
+    recordParcels(file);
+
+    assertThat(problems).isEmpty();
+    assertThat(engine.orders().details(file.stream().map(Parcel::orderId).toList()).values())
+        .hasSize(2)
+        .allSatisfy(details -> assertThat(details.shipments()).hasSize(1));
   }
 }

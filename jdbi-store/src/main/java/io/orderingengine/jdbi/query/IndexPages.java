@@ -1,6 +1,5 @@
 package io.orderingengine.jdbi.query;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,12 @@ final class IndexPages {
 
   /** Checks both binary orders: H2 compares UTF-16 units, and the others compare code points. */
   private static boolean isInOrder(String first, String second) {
-    return first.compareTo(second) <= 0
-        && Arrays.compare(first.codePoints().toArray(), second.codePoints().toArray()) <= 0;
+    int length = Math.min(first.length(), second.length());
+    for (int i = 0; i < length; i++) {
+      if (first.charAt(i) != second.charAt(i)) {
+        return first.charAt(i) < second.charAt(i) && first.codePointAt(i) < second.codePointAt(i);
+      }
+    }
+    return first.length() <= second.length();
   }
 }

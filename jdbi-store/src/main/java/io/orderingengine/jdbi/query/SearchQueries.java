@@ -83,14 +83,21 @@ final class SearchQueries {
     return RowIds.of(ids, id -> id);
   }
 
-  /** Reads the index in pages, so that one seek serves many references. */
   List<String> paymentIds(String prefix, List<String> folded) {
-    IndexPages index =
-        index(Table.OUTSIDE_PAYMENTS, "t.reference", folded.size() == 1 ? 100 : 1_000);
+    return references(Table.OUTSIDE_PAYMENTS, prefix, folded, /* skipsSeparators= */ false);
+  }
+
+  List<String> shipmentReferences(List<String> folded) {
+    return references(Table.SHIPMENT_ITEMS, "", folded, /* skipsSeparators= */ true);
+  }
+
+  /** Reads the index in pages, so that one seek serves many references. */
+  private List<String> references(
+      Table<?> table, String prefix, List<String> folded, boolean skipsSeparators) {
+    IndexPages index = index(table, "t.reference", folded.size() == 1 ? 100 : 1_000);
     return folded.stream()
         .distinct()
-        .flatMap(
-            text -> SpellingSearch.find(prefix, text, /* skipsSeparators= */ false, index).stream())
+        .flatMap(text -> SpellingSearch.find(prefix, text, skipsSeparators, index).stream())
         .toList();
   }
 

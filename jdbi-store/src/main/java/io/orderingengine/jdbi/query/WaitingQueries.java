@@ -1,5 +1,6 @@
 package io.orderingengine.jdbi.query;
 
+import io.orderingengine.jdbi.sql.SqlType;
 import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.ProductOptionRow;
@@ -11,11 +12,14 @@ import io.orderingengine.spi.WaitingUnits;
 import io.orderingengine.support.StockLack;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Finds {@link WaitingUnits}. The formula of the lack mirrors {@link StoreQueries#waitingUnits}.
@@ -23,7 +27,12 @@ import java.util.function.BinaryOperator;
 record WaitingQueries(SelectRunner runner) {
   private static final String LACK = "COALESCE(s.units, 0) + COALESCE(t.shortage, 0) - t.stock";
 
-  private record Item(long orderId, long units, long lack) {}
+  private static final int OPTIONS_PER_QUERY = 50;
+
+  /** The newest items of an option since a time, up to a limit. */
+  private record Search(long optionId, long limit, Instant since) {}
+
+  private record Item(long id, long orderId, long optionId, Instant time, long units, long lack) {}
 
   /** Reads the setting and the index of shortages in one statement. */
   boolean arePossible() {
@@ -48,17 +57,21 @@ record WaitingQueries(SelectRunner runner) {
                 item.createdAt(),
                 BinaryOperator.minBy(Instant::compareTo)));
     RowIds orders = RowIds.of(items, OrderItemRow::orderId);
-    return RowIds.of(since.keySet(), id -> id)
-        .chunks()
-        .flatMap(options -> lacks(options).stream())
-        .flatMap(
-            lack ->
-                newest(
-                    LACK + " FROM " + optionsWithIncoming(),
-                    lack.getKey(),
-                    lack.getValue(),
-                    Objects.requireNonNull(since.get(lack.getKey())))
-                    .stream())
+    List<Search> searches =
+        RowIds.of(since.keySet(), id -> id)
+            .chunks()
+            .flatMap(options -> lacks(options).stream())
+            .map(
+                lack ->
+                    new Search(
+                        lack.getKey(),
+                        lack.getValue(),
+                        Objects.requireNonNull(since.get(lack.getKey()))))
+            .toList();
+
+    return IntStream.iterate(0, i -> i < searches.size(), i -> i + OPTIONS_PER_QUERY)
+        .mapToObj(i -> searches.subList(i, Math.min(searches.size(), i + OPTIONS_PER_QUERY)))
+        .flatMap(some -> newest(LACK + " FROM " + optionsWithIncoming(), some).stream())
         .filter(item -> orders.indexOf(item.orderId()) >= 0)
         .toList();
   }
@@ -68,7 +81,9 @@ record WaitingQueries(SelectRunner runner) {
     long units = Objects.requireNonNullElse(option.shortage(), 0L) - option.stock();
     String shortage =
         "COALESCE(t.shortage, 0) - t.stock FROM " + runner.name(Table.PRODUCT_OPTIONS) + " AS t";
-    return units <= 0 ? List.of() : newest(shortage, option.id(), units, Instant.EPOCH);
+    return units <= 0
+        ? List.of()
+        : newest(shortage, List.of(new Search(option.id(), units, Instant.EPOCH)));
   }
 
   /** Returns whether any of these orders has an option whose shelf lacks reserved units. */
@@ -128,13 +143,40 @@ record WaitingQueries(SelectRunner runner) {
    *
    * @param lackFrom the lack's formula and its FROM clause, with the option as {@code t}
    */
-  private List<WaitingUnits> newest(String lackFrom, long optionId, long limit, Instant since) {
+  private List<WaitingUnits> newest(String lackFrom, List<Search> searches) {
+    Map<Long, List<Item>> byOption =
+        items(lackFrom, searches).stream()
+            .sorted(Comparator.comparing(Item::time).thenComparingLong(Item::id).reversed())
+            .collect(Collectors.groupingBy(Item::optionId));
+
+    List<WaitingUnits> all = new ArrayList<>();
+    for (Search search : searches) {
+      List<Item> items = byOption.getOrDefault(search.optionId, List.of());
+      List<WaitingUnits> waiting = new ArrayList<>();
+      var lack = new StockLack(items.isEmpty() ? 0 : items.get(0).lack);
+      for (int i = 0; i < items.size() && lack.rest() > 0; i++) {
+        Item item = items.get(i);
+        waiting.add(new WaitingUnits(item.orderId, item.optionId, lack.take(item.units)));
+      }
+      // If more was sold in between, a doubled limit catches up.
+      var longer = new Search(search.optionId, 2 * search.limit + lack.rest(), search.since);
+      all.addAll(
+          lack.rest() > 0 && items.size() == search.limit
+              ? newest(lackFrom, List.of(longer))
+              : waiting);
+    }
+    return all;
+  }
+
+  private List<Item> items(String lackFrom, List<Search> searches) {
     String sql =
-        ("SELECT i.order_id, %s, (SELECT %s WHERE t.id = ?) FROM %s AS i"
-                + " WHERE i.product_detail_id = ? AND i.created_at >= ? AND %1$s > 0"
+        ("SELECT i.id, i.order_id, i.product_detail_id, %s AS sold_at, %s AS units,"
+                + " (SELECT %s WHERE t.id = ?) AS lack FROM %s AS i"
+                + " WHERE i.product_detail_id = ? AND i.created_at >= ? AND %2$s > 0"
                 + " AND (SELECT CASE WHEN %s THEN 1 END FROM %s AS t WHERE t.id = i.order_id) = 1%s"
                 + " ORDER BY i.created_at DESC, i.id DESC%s")
             .formatted(
+                runner.syntax.selectExpression(SqlType.of(Instant.class), "i.created_at"),
                 StockQueries.TO_SHIP,
                 lackFrom,
                 runner.name(Table.ORDER_ITEMS),
@@ -142,20 +184,22 @@ record WaitingQueries(SelectRunner runner) {
                 runner.name(Table.ORDERS),
                 runner.syntax.noCacheCondition(),
                 runner.syntax.limitClause());
-    List<Item> items =
-        runner.search(
-            sql,
-            List.of(optionId, optionId, since, limit),
-            (row, context) -> new Item(row.getLong(1), row.getLong(2), row.getLong(3)));
-    List<WaitingUnits> waiting = new ArrayList<>();
-    var lack = new StockLack(items.isEmpty() ? 0 : items.get(0).lack());
-    for (int i = 0; i < items.size() && lack.rest() > 0; i++) {
-      Item item = items.get(i);
-      waiting.add(new WaitingUnits(item.orderId(), optionId, lack.take(item.units())));
-    }
-    // If more was sold in between, a doubled limit catches up.
-    return lack.rest() > 0 && items.size() == limit
-        ? newest(lackFrom, optionId, 2 * limit + lack.rest(), since)
-        : waiting;
+    SqlQuery all =
+        SqlQuery.unionAll(
+            searches.stream()
+                .map(it -> new SqlQuery(sql, List.of(it.optionId, it.optionId, it.since, it.limit)))
+                .toList());
+
+    return runner.search(
+        all.sql(),
+        all.arguments(),
+        (row, context) ->
+            new Item(
+                row.getLong(1),
+                row.getLong(2),
+                row.getLong(3),
+                Objects.requireNonNull(runner.syntax.readInstant(row, 4)),
+                row.getLong(5),
+                row.getLong(6)));
   }
 }

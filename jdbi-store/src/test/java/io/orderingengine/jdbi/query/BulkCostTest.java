@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.StatementRecorder;
 import io.orderingengine.jdbi.fixture.TestDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.testing.ShopFixtures;
 import io.orderingengine.user.NewUser;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Tests that no chore sends a request for each item, also if its input is repeated. */
@@ -121,5 +123,20 @@ class BulkCostTest {
                 orders,
                 (bulk, id) -> bulk.recordTransfer(id, "line-" + id, Money.of(1)),
                 (id, outcome) -> outcome.orElseThrow()));
+
+    Checkout scarce = Checkout.by(users.get(0));
+    for (String sku : NAMES.subList(0, 60)) {
+      scarce = scarce.item(engine.catalog().findOptionByExternalId(sku).orElseThrow().id(), 6);
+    }
+    OrderId waiting = engine.orders().place(scarce).orElseThrow().id();
+    engine.orders().acceptUnpaid(waiting).orElseThrow();
+    assertFewRequests(
+        "parcels",
+        () ->
+            engine.inBulk(
+                Stream.concat(Stream.of(waiting), orders.stream()).toList(),
+                (bulk, id) -> bulk.ship(id, NewShipment.ofRest().ifReady(), "parcel-" + id),
+                (id, outcome) -> assertThat(outcome.isAccepted()).isEqualTo(!id.equals(waiting))));
+    assertThat(engine.orders().waitingUnits(waiting)).hasSize(60).containsValue(1L);
   }
 }

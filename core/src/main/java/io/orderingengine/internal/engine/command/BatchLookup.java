@@ -10,7 +10,10 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface BatchLookup<A, T> {
-  /** Runs the queries, and returns one command for each of the arguments, in their sequence. */
+  /**
+   * Runs the queries, and returns the commands of the arguments, in their sequence. It may end
+   * after any command, if the next one cannot join the batch.
+   */
   List<Command<T>> commands(List<A> arguments, StoreQueries queries);
 
   /** Returns whether the queries must see past the snapshot of the application's transaction. */

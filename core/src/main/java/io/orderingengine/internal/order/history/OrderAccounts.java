@@ -11,7 +11,6 @@ import io.orderingengine.value.Money;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Derives what orders add to the reports, over all days. */
 public final class OrderAccounts {
@@ -29,28 +28,31 @@ public final class OrderAccounts {
         .toList();
   }
 
-  private static OrderAccount of(MoneyWalk walk) {
+  public static OrderAccount of(MoneyWalk walk) {
+    boolean hasReturns = hasReturns(walk.order().rows());
     return new OrderRevenue(walk.replayed().rows(), walk.history())
         .account(
             OrderTaxes.afterSale(walk, (time, change) -> {}).tax(),
             OrderCharges.afterSale(walk, (time, change) -> {}),
             walk.loaded().get(Table.REFUNDS).stream()
-                .map(row -> waivedBy(row, walk.order()::rows))
+                .map(row -> waivedBy(row, hasReturns))
                 .reduce(Money.ZERO, Money::plus));
   }
 
   /**
    * Returns by how much a refund without units has lowered an amount due. A refund from before
    * schema version 7 had no units if its whole order has none.
+   *
+   * @param hasReturns whether its order {@link #hasReturns}
    */
-  public static Money waivedBy(RefundRow refund, Supplier<OrderRows> order) {
+  public static Money waivedBy(RefundRow refund, boolean hasReturns) {
     long deducted = Objects.requireNonNullElse(refund.deductedAmount(), 0L);
     Long units = refund.units();
-    boolean isWaiver =
-        deducted > 0
-            && (units == null
-                ? order.get().items().stream().allMatch(item -> item.refunded() == 0)
-                : units == 0);
+    boolean isWaiver = deducted > 0 && (units == null ? !hasReturns : units == 0);
     return isWaiver ? Money.of(deducted) : Money.ZERO;
+  }
+
+  public static boolean hasReturns(OrderRows order) {
+    return order.items().stream().anyMatch(item -> item.refunded() != 0);
   }
 }

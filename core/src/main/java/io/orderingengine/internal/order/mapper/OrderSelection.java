@@ -33,6 +33,14 @@ public record OrderSelection(
     return new OrderSelection(likely, rows -> parts.apply(rows).and(more), isVerified);
   }
 
+  /** Returns a selection that serves both purposes. */
+  public OrderSelection and(OrderSelection other) {
+    return new OrderSelection(
+        likely.and(other.likely),
+        rows -> parts.apply(rows).and(other.parts.apply(rows)),
+        isVerified || other.isVerified);
+  }
+
   public OrderSelection expecting(OrderParts more) {
     return new OrderSelection(likely.and(more), parts, isVerified);
   }

@@ -34,6 +34,9 @@ public final class AmountsByRate {
   }
 
   private AmountsByRate combine(List<TaxedAmount> parts, BinaryOperator<Money> operator) {
+    if (parts.isEmpty()) {
+      return this;
+    }
     var result = new AmountsByRate(new TreeMap<>(amounts));
     for (TaxedAmount part : parts) {
       TaxedAmount old = result.at(part.percent());

@@ -9,7 +9,9 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The orders for which a customer owes money, or which were written off.
@@ -20,18 +22,30 @@ public record CustomerDebts(List<OrderWithAccount> orders, boolean isComplete) {
   /** The number of a customer's orders among which amounts due are found. */
   public static final int MAX_SCANNED = 5_000;
 
+  /** The search ends once the debts have this many items, so that they fit into memory. */
+  private static final int MAX_ITEMS = 100_000;
+
   public static CustomerDebts read(OrderingEngine engine, UserId customer) {
-    List<Order> all =
-        Page.stream(
-                PageRequest.newestFirst(PageRequest.MAX_SIZE),
-                page -> engine.orders().page(OrderQuery.all().ofUser(customer), page))
-            .limit(MAX_SCANNED + 1)
-            .toList();
-    List<Order> debts =
-        all.stream().filter(OrderStates::isDebt).limit(PageRequest.MAX_SIZE).toList();
+    List<Order> debts = new ArrayList<>();
+    int scanned = 0;
+    Optional<PageRequest> next = Optional.of(PageRequest.newestFirst(PageRequest.MAX_SIZE));
+    while (next.isPresent() && scanned < MAX_SCANNED && itemsOf(debts) < MAX_ITEMS) {
+      Page<Order> page = engine.orders().page(OrderQuery.all().ofUser(customer), next.get());
+      page.items().stream()
+          .filter(OrderStates::isDebt)
+          .limit(PageRequest.MAX_SIZE - debts.size())
+          .forEach(debts::add);
+      scanned += page.items().size();
+      next = page.next();
+    }
+
     return new CustomerDebts(
         debts.isEmpty() ? List.of() : OrderWithAccount.read(engine, debts).toList(),
-        all.size() <= MAX_SCANNED);
+        next.isEmpty());
+  }
+
+  private static long itemsOf(List<Order> orders) {
+    return orders.stream().mapToLong(order -> order.items().size()).sum();
   }
 
   /** Returns what the shop pursues after chargebacks and double refunds, except of one order. */

@@ -15,8 +15,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,55 +100,44 @@ final class BulkActionProgress {
     Orders orders =
         RestockField.apply(context.withParameters(command.choices()), engine.orders())
             .withReason(reason);
+
     try (var threads = new BulkThreads()) {
-      while (!remaining.isEmpty()
-          && failure == null
-          && System.nanoTime() - start < time.toNanos()) {
-        List<DisplayedOrder> chunk =
-            Stream.generate(remaining::remove)
-                .limit(Math.min(BulkThreads.CHUNK_SIZE, remaining.size()))
-                .toList();
-        threads.forEach(chunk, order -> process(order, orders));
+      var step = new BulkStep(orders, reason, key, threads, this::count);
+      while (!remaining.isEmpty() && System.nanoTime() - start < time.toNanos()) {
+        List<DisplayedOrder> chunk = remaining.stream().limit(command.ordersPerStep()).toList();
+        command.run(admitted(chunk, threads), step);
       }
-    }
-  }
-
-  private void process(DisplayedOrder order, Orders orders) {
-    try {
-      if (hasFailed()) {
-        requeue(order, null);
-        return;
-      }
-      if (!admission.test(order)) {
-        skip(order);
-        return;
-      }
-      Outcome<ActionResult> outcome =
-          command.run(orders.ifVersion(order.version()), order, key + ":" + order.id());
-      boolean wasDone =
-          !outcome.isAccepted()
-              && engine.orders().find(order.id()).filter(command::isAlreadyDone).isPresent();
-      count(order, outcome, wasDone);
     } catch (RuntimeException e) {
-      requeue(order, e);
+      failure = e;
     }
   }
 
-  private synchronized void skip(DisplayedOrder order) {
-    skipped.add(order);
+  /** Skips the other orders. An admission may read its order, so the threads share the work. */
+  private List<DisplayedOrder> admitted(List<DisplayedOrder> chunk, BulkThreads threads) {
+    Set<DisplayedOrder> refused = ConcurrentHashMap.newKeySet();
+    threads.forEach(
+        chunk,
+        order -> {
+          if (!admission.test(order)) {
+            refused.add(order);
+          }
+        });
+
+    chunk.stream().filter(refused::contains).forEach(skipped::add);
+    remaining.removeAll(refused);
+    return chunk.stream().filter(order -> !refused.contains(order)).toList();
   }
 
-  private synchronized boolean hasFailed() {
-    return failure != null;
-  }
-
-  private synchronized void requeue(DisplayedOrder order, @Nullable RuntimeException cause) {
-    remaining.addFirst(order);
-    failure = failure == null ? cause : failure;
+  private void count(DisplayedOrder order, Outcome<ActionResult> outcome) {
+    boolean wasDone =
+        !outcome.isAccepted()
+            && engine.orders().find(order.id()).filter(command::isAlreadyDone).isPresent();
+    count(order, outcome, wasDone);
   }
 
   private synchronized void count(
       DisplayedOrder order, Outcome<ActionResult> outcome, boolean wasDone) {
+    remaining.remove(order);
     if (wasDone) {
       doneBefore++;
     } else if (outcome.isAccepted()) {

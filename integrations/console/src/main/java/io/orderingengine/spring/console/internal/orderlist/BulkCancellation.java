@@ -56,7 +56,11 @@ record BulkCancellation(OrderingEngine engine, Clock clock, PageContext context)
   }
 
   @Override
-  public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
+  public void run(List<DisplayedOrder> orders, BulkStep step) {
+    step.callEach(orders, this::run);
+  }
+
+  private Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
     return orders.cancel(shown.id(), key).map(order -> ActionResult.of(ActionResultType.CANCELLED));
   }
 

@@ -1,13 +1,11 @@
 package io.orderingengine.spring.console.internal.orderlist;
 
 import io.orderingengine.order.Order;
-import io.orderingengine.order.Orders;
-import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.spring.console.internal.order.ListedStates;
 import io.orderingengine.spring.console.internal.orderlist.OrderListFilter.OrderSearchResult;
 import io.orderingengine.spring.console.internal.text.Html;
-import io.orderingengine.value.Outcome;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +31,16 @@ interface BulkCommand {
   }
 
   /**
-   * Changes one order, on any thread. If the idempotency key was already used, returns the original
-   * result.
-   *
-   * @param orders a view that requires the version that the operator saw
+   * Changes some orders, each only if it has the version that the operator saw, and reports each
+   * outcome, on any thread. An order whose key was already used reports its original result. If the
+   * method throws, the unreported orders remain.
    */
-  Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key);
+  void run(List<DisplayedOrder> orders, BulkStep step);
+
+  /** Returns the number of orders that are changed between two checks of the time limit. */
+  default int ordersPerStep() {
+    return BulkThreads.CHUNK_SIZE;
+  }
 
   /**
    * Returns whether a rejected order already has this action's result, for example because another

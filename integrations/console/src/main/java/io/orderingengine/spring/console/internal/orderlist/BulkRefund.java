@@ -51,7 +51,11 @@ record BulkRefund(OrderingEngine engine, Clock clock, PageContext context) imple
   }
 
   @Override
-  public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
+  public void run(List<DisplayedOrder> orders, BulkStep step) {
+    step.callEach(orders, this::run);
+  }
+
+  private Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
     return orders.refundGoodwill(shown.id(), shown.refund(), key).map(ActionResult::of);
   }
 

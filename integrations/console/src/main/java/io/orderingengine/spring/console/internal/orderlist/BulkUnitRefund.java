@@ -18,6 +18,7 @@ import io.orderingengine.value.Outcome;
 import java.time.Clock;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -87,7 +88,11 @@ final class BulkUnitRefund implements BulkCommand {
   }
 
   @Override
-  public Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
+  public void run(List<DisplayedOrder> orders, BulkStep step) {
+    step.callEach(orders, this::run);
+  }
+
+  private Outcome<ActionResult> run(Orders orders, DisplayedOrder shown, String key) {
     return orders.grantRefund(shown.id(), refund(shown), key).map(ActionResult::of);
   }
 

@@ -6,6 +6,7 @@ import io.orderingengine.order.OrderAccount;
 import io.orderingengine.order.OrderDetails;
 import io.orderingengine.order.OrderHistoryType;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.OrderState;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.order.TaxBreakdown;
 import io.orderingengine.report.Charges;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,36 +82,36 @@ public record OrderExport(OrderingEngine engine, Clock clock) {
   }
 
   private Stream<List<@Nullable Object>> rows(List<Order> batch, PageContext context) {
-    List<OrderId> ids = batch.stream().map(Order::id).toList();
-    Map<OrderId, OrderDetails> details = engine.orders().details(ids);
-    Function<Order, DisplayedItems> items = DisplayedItems.of(engine, batch);
     Set<OrderId> waiting = new BatchReads(engine).waitingForStock(batch);
     Map<UserId, User> customers =
         engine.users().findAll(batch.stream().map(Order::userId).toList());
-    return OrderWithAccount.read(engine, batch)
+
+    return engine.reports().orders(batch.stream().map(Order::id).toList()).stream()
         .map(
-            each -> {
-              OrderId id = each.order().id();
-              Optional<User> customer = Optional.ofNullable(customers.get(each.order().userId()));
-              String name = customer.map(User::name).orElse("");
-              OrderAccount account = each.account();
-              OrderDetails own = Objects.requireNonNull(details.get(id));
+            reported -> {
+              OrderDetails details = reported.details();
+              Order order = details.order();
+              OrderAccount account = reported.account();
+              var each = new OrderWithAccount(order, account);
+              Optional<User> customer = Optional.ofNullable(customers.get(order.userId()));
+              boolean waits =
+                  waiting.contains(order.id()) && order.state() == OrderState.AWAITING_SHIPMENT;
               List<@Nullable Object> cells =
                   ChargeColumns.append(
                       row(
                           each,
-                          waiting.contains(id) ? Message.WAITING_FOR_STOCK : each.order().state(),
-                          name,
-                          items.apply(each.order())),
+                          waits ? Message.WAITING_FOR_STOCK : order.state(),
+                          customer.map(User::name).orElse(""),
+                          new DisplayedItems(order, details.exchanges())),
                       new Charges(
                           account.collectedCharges(),
                           account.refundedCharges(),
                           account.unallocated()));
-              addTax(each, own, cells);
-              context.rules().addressKeys().forEach(key -> cells.add(own.metadata().get(key)));
-              cells.add(own.tax() == null ? null : account.tax());
+              addTax(each, details, cells);
+              context.rules().addressKeys().forEach(key -> cells.add(details.metadata().get(key)));
+              cells.add(details.tax() == null ? null : account.tax());
               cells.add(paidAt(each));
-              cells.add(each.order().payment().reference());
+              cells.add(order.payment().reference());
               cells.add(customer.map(User::email).orElse(null));
               return cells;
             });

@@ -34,6 +34,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -62,6 +63,10 @@ final class OrderListFilter {
       Set.of(OrderState.ON_HOLD, OrderState.AWAITING_PAYMENT, OrderState.PAYMENT_REVERSED);
 
   private static final int BATCH_SIZE = 500;
+
+  /** A search ends once its orders have this many items, so that they fit into memory. */
+  private static final int MAX_ITEMS = 125_000;
+
   private static final long UNLIMITED_HOURS = 400_000;
   private static final Comparator<Order> NEWEST_FIRST =
       Comparator.comparing(Order::createdAt).thenComparing(order -> order.id().value()).reversed();
@@ -291,13 +296,14 @@ final class OrderListFilter {
     var request =
         new PageRequest(Math.min(limit + 1, PageRequest.MAX_SIZE), !isOldestFirst(), from);
     List<Order> found = new ArrayList<>();
+    long items = 0;
     boolean skipsWaiting = hasLeftOutWaiting;
 
     while (true) {
-      List<Order> page = page(queries, request, skipsWaiting);
-      List<Order> matching = page.stream().filter(matches).toList();
+      OrderSearchResult page = page(queries, request, skipsWaiting);
+      List<Order> matching = page.orders().stream().filter(matches).toList();
       List<Order> selected = skipsWaiting ? matching : withSelectedStock(matching);
-      if (!skipsWaiting && page.size() == request.size() && hasLeftOutWaiting) {
+      if (!skipsWaiting && page.next() != null && hasLeftOutWaiting) {
         skipsWaiting = true;
         continue;
       }
@@ -305,11 +311,12 @@ final class OrderListFilter {
       if (found.size() > limit) {
         return firstOf(new OrderSearchResult(found, null), limit);
       }
-      if (page.size() < request.size() || found.size() >= existing) {
+      if (page.next() == null || found.size() >= existing) {
         return new OrderSearchResult(found, null);
       }
-      request = after(page.get(page.size() - 1));
-      if (System.nanoTime() - start > time.toNanos()) {
+      request = page.next();
+      items += selected.stream().mapToLong(order -> order.items().size()).sum();
+      if (items >= MAX_ITEMS || System.nanoTime() - start > time.toNanos()) {
         return new OrderSearchResult(found, request);
       }
     }
@@ -337,12 +344,28 @@ final class OrderListFilter {
     return hasLeftOutWaiting;
   }
 
-  private List<Order> page(List<OrderQuery> queries, PageRequest request, boolean skipsWaiting) {
-    Set<Order> merged = new TreeSet<>(isOldestFirst() ? NEWEST_FIRST.reversed() : NEWEST_FIRST);
+  /** Merges the queries' pages, up to the first point at which one of them continues. */
+  private OrderSearchResult page(
+      List<OrderQuery> queries, PageRequest request, boolean skipsWaiting) {
+    NavigableSet<Order> merged =
+        new TreeSet<>(isOldestFirst() ? NEWEST_FIRST.reversed() : NEWEST_FIRST);
     BiFunction<OrderQuery, PageRequest, Page<Order>> source =
         skipsWaiting ? engine.orders()::readyToShip : engine.orders()::page;
-    queries.forEach(query -> merged.addAll(source.apply(query, request).items()));
-    return merged.stream().limit(request.size()).toList();
+
+    Order end = null;
+    for (OrderQuery query : queries) {
+      Page<Order> page = source.apply(query, request);
+      merged.addAll(page.items());
+      if (end != null) {
+        merged.tailSet(end, false).clear();
+      }
+      if (page.next().isPresent()) {
+        merged.tailSet(page.items().get(page.items().size() - 1), false).clear();
+        end = merged.last();
+      }
+    }
+    var all = new OrderSearchResult(List.copyOf(merged), end == null ? null : after(end));
+    return firstOf(all, request.size());
   }
 
   PageRequest after(Order order) {

@@ -8,11 +8,13 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.Orders;
 import io.orderingengine.order.Shipment;
 import io.orderingengine.spring.console.internal.orderaction.ShipmentActions;
+import io.orderingengine.spring.console.internal.page.BatchReads;
 import io.orderingengine.spring.console.internal.page.Links;
 import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.value.PageRequest;
 import io.orderingengine.value.SearchText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -116,8 +118,9 @@ record TrackingFields(PageContext context) {
   @Nullable Html objection(Orders stored, List<OrderId> orders) {
     List<OrderId> packed = orders.stream().filter(id -> !isOmitted(id)).toList();
     Map<OrderId, String> problems = new LinkedHashMap<>();
+    Set<String> used = usedNumbers(stored, packed);
     packed.stream()
-        .filter(this::isValid)
+        .filter(id -> used.contains(number(id)))
         .forEach(
             id ->
                 ShipmentActions.otherHolder(stored, id, number(id), context)
@@ -139,6 +142,17 @@ record TrackingFields(PageContext context) {
         table(orders, Map.of(), problems),
         Html.alert("notice question", context.translate(Message.CHECK_TRACKING, ids)),
         twice.isEmpty() ? null : answer(twice));
+  }
+
+  private Set<String> usedNumbers(Orders stored, List<OrderId> orders) {
+    List<String> numbers =
+        orders.stream()
+            .filter(id -> isValid(id) && !folded(id).isEmpty())
+            .map(this::number)
+            .toList();
+    return BatchReads.chunks(numbers, PageRequest.MAX_SIZE).stream()
+        .flatMap(some -> stored.usedShipmentReferences(some).stream())
+        .collect(Collectors.toSet());
   }
 
   private List<OrderId> duplicates(List<OrderId> orders) {

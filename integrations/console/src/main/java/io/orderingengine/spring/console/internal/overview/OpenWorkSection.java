@@ -7,6 +7,7 @@ import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.payment.PendingRefund;
+import io.orderingengine.report.OpenInvoice;
 import io.orderingengine.report.OpenWork;
 import io.orderingengine.spring.console.internal.order.OrderStates;
 import io.orderingengine.spring.console.internal.page.Addresses;
@@ -165,13 +166,11 @@ record OpenWorkSection(
   }
 
   private Html openInvoices() {
-    int count =
-        engine
-            .reports()
-            .openInvoices(context.zone(), PageRequest.oldestFirst(MAX_INVOICES))
-            .items()
-            .size();
-    return DashboardTile.of(context, Message.OPEN_INVOICES, count, MAX_INVOICES)
+    Page<OpenInvoice> page =
+        engine.reports().openInvoices(context.zone(), PageRequest.oldestFirst(MAX_INVOICES));
+    int count = page.items().size();
+    return DashboardTile.of(
+            context, Message.OPEN_INVOICES, count, page.next().isPresent() ? count : MAX_INVOICES)
         .link(Addresses.OPEN_INVOICES, count == 0 ? "is-closed" : "is-notice");
   }
 

@@ -10,6 +10,7 @@ import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spring.console.internal.page.EntityType;
+import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Duration;
@@ -120,13 +121,15 @@ public final class RecentOrderAnalyzer {
 
   OrderTrends read() {
     Instant now = clock.instant();
-    List<Order> all =
-        engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(SAMPLE_SIZE)).items();
+    Page<Order> sample =
+        engine.orders().page(OrderQuery.all(), PageRequest.newestFirst(SAMPLE_SIZE));
+    List<Order> all = sample.items();
     Duration span =
         all.isEmpty() ? MAX_WINDOW : Duration.between(all.get(all.size() - 1).createdAt(), now);
     // Under heavy load, all sampled orders may be less than a minute old, so allow a shorter time
     // window.
-    long minSeconds = all.size() < SAMPLE_SIZE ? MIN_WINDOW.toSeconds() : 1;
+    long minSeconds =
+        all.size() < SAMPLE_SIZE && sample.next().isEmpty() ? MIN_WINDOW.toSeconds() : 1;
     long seconds = Math.min(MAX_WINDOW.toSeconds(), Math.max(minSeconds, span.toSeconds() / 4));
     Instant start = now.minusSeconds(seconds);
     List<Order> recent = all.stream().filter(each -> each.createdAt().isAfter(start)).toList();

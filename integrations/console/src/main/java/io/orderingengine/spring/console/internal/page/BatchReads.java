@@ -64,7 +64,7 @@ public record BatchReads(OrderingEngine engine) {
     return waiting;
   }
 
-  private static <T> List<List<T>> chunks(List<T> all, int size) {
+  public static <T> List<List<T>> chunks(List<T> all, int size) {
     return IntStream.iterate(0, i -> i < all.size(), i -> i + size)
         .mapToObj(i -> all.subList(i, Math.min(all.size(), i + size)))
         .toList();

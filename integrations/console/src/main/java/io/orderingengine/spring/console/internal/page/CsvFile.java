@@ -37,12 +37,12 @@ public record CsvFile(String name, List<String> columns, Stream<List<@Nullable O
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
   /**
-   * Matches the positions where a spreadsheet formula could begin: at the start of a cell, and
-   * after a semicolon. In many locales, Excel starts a new cell after a semicolon, even within
-   * quotes.
+   * Matches what precedes a spreadsheet formula: the start of a cell, or a semicolon. In many
+   * locales, Excel starts a new cell after a semicolon, even within quotes.
    */
-  private static final Pattern FORMULA =
-      Pattern.compile("(?<=^|;)(?=[\\p{Z}\\p{Cf}\"]*[-=+@－＝＋＠])");
+  private static final Pattern FORMULA = Pattern.compile("(?:^|;)(?=[\\p{Z}\\p{Cf}\"]*[-=+@－＝＋＠])");
+
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
   /**
    * Returns the streaming response. A {@link View} writes the rows, so that a failure bypasses the
@@ -102,7 +102,7 @@ public record CsvFile(String name, List<String> columns, Stream<List<@Nullable O
     } else if (value instanceof Money amount) {
       return context.money().plain(amount);
     } else if (value instanceof Instant time) {
-      return text(TIME.format(time.atZone(context.zone())));
+      return '"' + TIME.format(time.atZone(context.zone())) + '"';
     } else if (value instanceof Number) {
       return value.toString();
     }
@@ -114,7 +114,7 @@ public record CsvFile(String name, List<String> columns, Stream<List<@Nullable O
    * formula.
    */
   private static String text(String text) {
-    String oneLine = text.replaceAll("\\p{Cc}", " ");
-    return '"' + FORMULA.matcher(oneLine).replaceAll("'").replace("\"", "\"\"") + '"';
+    String oneLine = CONTROL.matcher(text).replaceAll(" ");
+    return '"' + FORMULA.matcher(oneLine).replaceAll("$0'").replace("\"", "\"\"") + '"';
   }
 }
