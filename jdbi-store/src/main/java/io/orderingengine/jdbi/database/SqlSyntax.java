@@ -224,6 +224,11 @@ public interface SqlSyntax {
     return "";
   }
 
+  /** Returns whether a subquery runs again for each row, even if it does not depend on the row. */
+  default boolean repeatsSubqueries() {
+    return false;
+  }
+
   /**
    * Returns SQL that runs a SELECT without JIT compilation and yields its rows as the second
    * result, or null if the database compiles no queries.

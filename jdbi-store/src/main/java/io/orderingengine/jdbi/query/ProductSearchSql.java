@@ -115,9 +115,10 @@ final class ProductSearchSql {
     return all;
   }
 
-  /** Returns whether an index has the order, and most options are likely to match. */
+  /** Returns whether an index has the order, most options may match, and the count runs once. */
   private boolean stopsEarly() {
     return query.sort() == ProductSort.NEWEST
+        && !syntax.repeatsSubqueries()
         && query.words().isEmpty()
         && query.minPrice() == null
         && query.maxPrice() == null

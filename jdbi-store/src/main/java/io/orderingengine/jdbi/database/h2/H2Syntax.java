@@ -82,6 +82,11 @@ final class H2Syntax implements SqlSyntax {
   }
 
   @Override
+  public boolean repeatsSubqueries() {
+    return true;
+  }
+
+  @Override
   public boolean hasUnicodeRegexClasses() {
     return true;
   }

@@ -5,6 +5,7 @@ import io.orderingengine.catalog.Product;
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.Edit;
@@ -17,9 +18,11 @@ import io.orderingengine.order.TaxRates;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +40,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 public final class ChangeItemsController {
   private static final Pattern FIELD = Pattern.compile("(?:units|more)([1-9]\\d{0,17})");
   private static final String ORDER = "redirect:/store/orders/{id}";
+  private static final int PRODUCTS_PER_QUERY = 200;
 
   private final OrderingEngine engine;
   private final MyOrders orders;
@@ -100,13 +104,14 @@ public final class ChangeItemsController {
     }
     Map<ProductOptionId, ProductOption> options = engine.catalog().findOptions(ordered.keySet());
     List<Row> rows = new ArrayList<>();
-    for (ProductId id :
+    List<ProductId> ids =
         ordered.keySet().stream()
             .flatMap(option -> Stream.ofNullable(options.get(option)))
             .map(ProductOption::productId)
             .distinct()
-            .toList()) {
-      Product product = engine.catalog().find(id).orElseThrow();
+            .toList();
+    Map<ProductId, Product> products = products(ids);
+    for (Product product : ids.stream().map(products::get).filter(Objects::nonNull).toList()) {
       for (ProductOption option : product.options()) {
         long units = ordered.getOrDefault(option.id(), 0L);
         if (units > 0 || option.forSale()) {
@@ -123,6 +128,16 @@ public final class ChangeItemsController {
       }
     }
     return rows;
+  }
+
+  private Map<ProductId, Product> products(List<ProductId> ids) {
+    Map<ProductId, Product> products = new HashMap<>();
+    for (int from = 0; from < ids.size(); from += PRODUCTS_PER_QUERY) {
+      List<ProductId> some = ids.subList(from, Math.min(ids.size(), from + PRODUCTS_PER_QUERY));
+      ProductQuery query = ProductQuery.all().among(some).page(1, some.size());
+      engine.catalog().search(query).products().forEach(each -> products.put(each.id(), each));
+    }
+    return products;
   }
 
   /** The form sends differences, so the second request of a double click is a replay. */

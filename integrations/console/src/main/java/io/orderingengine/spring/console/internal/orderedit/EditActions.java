@@ -31,11 +31,7 @@ public record EditActions(OrderForm form) {
   public static final String DROP = "drop-edit";
 
   public PreparedAction edit() {
-    EditForm fields = EditForm.read(form);
-    Preview<Edit> trial =
-        Preview.of(
-            form.engine().orders().quoteEdit(form.order().id(), fields.rates().smallestEdit()));
-    return reviewed(fields).withEngineReplay().offeredIf(trial, form.context());
+    return reviewed(EditForm.read(form));
   }
 
   /** Adds the quote of the entered edit, or why it is not possible. */
@@ -60,15 +56,20 @@ public record EditActions(OrderForm form) {
               fields, Html.hidden(Map.of(PageContext.DIFFERENCE, quote.difference().amount())))
           .withReview(
               new Review(lines.text() + ". " + effect, context.isFromBrowser(), null, receipt))
-          .paying(
-              context.translate(Message.EDIT_DIFFERENCE_OF, context.format(quote.difference())));
+          .paying(context.translate(Message.EDIT_DIFFERENCE_OF, context.format(quote.difference())))
+          .withEngineReplay();
     } catch (InvalidInputException invalid) {
       problem = invalid;
     } catch (InvalidArgumentException invalid) {
       problem = new InvalidInputException(context.describe(invalid));
     }
+    Preview<Edit> trial =
+        Preview.of(
+            form.engine().orders().quoteEdit(form.order().id(), fields.rates().smallestEdit()));
     return action(fields, List.of())
-        .withReview(new Review("", context.isFromBrowser(), problem, null));
+        .withReview(new Review("", context.isFromBrowser(), problem, null))
+        .withEngineReplay()
+        .offeredIf(trial, context);
   }
 
   private <T> T accepted(Outcome<T> outcome) {
