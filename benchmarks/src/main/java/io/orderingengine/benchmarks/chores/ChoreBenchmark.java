@@ -1,7 +1,6 @@
 package io.orderingengine.benchmarks.chores;
 
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.benchmarks.database.NetworkProfiler;
 import io.orderingengine.bulk.BulkCommand;
 import io.orderingengine.bulk.BulkCommands;
 import io.orderingengine.catalog.NewProduct;
@@ -23,11 +22,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -53,7 +48,6 @@ import org.openjdk.jmh.annotations.Warmup;
 @State(Scope.Benchmark)
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
 public class ChoreBenchmark {
-  private static final int BUYERS = 128;
 
   @Param({"500", "20000"})
   public int items;
@@ -149,7 +143,14 @@ public class ChoreBenchmark {
     times.couponsTrips += coupons.trips;
 
     List<OrderId> orders =
-        place(i -> Checkout.by(users.values.get(i).id()).item(option.apply(i), 1));
+        ChoreShop.inParallel(
+            items,
+            i ->
+                engine
+                    .orders()
+                    .place(Checkout.by(users.values.get(i).id()).item(option.apply(i), 1))
+                    .orElseThrow()
+                    .id());
     times.statementSql += sql.payOrders(i -> orders.get(i).value());
     Run<?> statement =
         each(
@@ -212,8 +213,7 @@ public class ChoreBenchmark {
 
   private <T> Run<T> timed(Consumer<Consumer<Outcome<T>>> chore) {
     List<T> values = new ArrayList<>();
-    long trips = NetworkProfiler.roundTrips();
-    long start = System.nanoTime();
+    Stopwatch watch = Stopwatch.start();
     chore.accept(
         outcome -> {
           if (outcome.wasReplayed()) {
@@ -221,26 +221,6 @@ public class ChoreBenchmark {
           }
           values.add(outcome.orElseThrow());
         });
-    double millis = (System.nanoTime() - start) / 1e6;
-    return new Run<>(values, millis, (double) (NetworkProfiler.roundTrips() - trips) / items);
-  }
-
-  private List<OrderId> place(IntFunction<Checkout> cart)
-      throws InterruptedException, ExecutionException {
-    List<Callable<OrderId>> buyers =
-        IntStream.range(0, items)
-            .<Callable<OrderId>>mapToObj(
-                i -> () -> engine.orders().place(cart.apply(i)).orElseThrow().id())
-            .toList();
-    ExecutorService threads = Executors.newFixedThreadPool(BUYERS);
-    try {
-      List<OrderId> orders = new ArrayList<>();
-      for (Future<OrderId> order : threads.invokeAll(buyers)) {
-        orders.add(order.get());
-      }
-      return orders;
-    } finally {
-      threads.shutdown();
-    }
+    return new Run<>(values, watch.millis(), watch.tripsPer(items));
   }
 }

@@ -1,5 +1,7 @@
 package io.orderingengine.benchmarks.chores;
 
+import io.orderingengine.order.Order;
+import io.orderingengine.order.OrderItem;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -74,6 +76,37 @@ record PlainSql(Connection connection, int items) {
                 + " created_at, modified_at) VALUES (?, ?, ?, 100, FALSE, "
                 + TIMES,
             i -> List.of(ID + i, order.apply(i), "plain-" + order.apply(i))));
+  }
+
+  /** Ships orders with two items each. */
+  double ship(List<Order> orders) throws SQLException {
+    IntFunction<Batch> line =
+        index ->
+            new Batch(
+                "INSERT INTO ordering_shipment_item (id, shipment_id, order_id, order_item_id,"
+                    + " product_detail_id, quantity, reference, created_at)"
+                    + " VALUES (?, ?, ?, ?, ?, 1, ?, "
+                    + NOW
+                    + ")",
+                i -> {
+                  Order order = orders.get(i);
+                  OrderItem item = order.items().get(index);
+                  long id = ID + 2L * i;
+                  return List.of(
+                      id + index,
+                      id,
+                      order.id().value(),
+                      item.id(),
+                      item.optionId().value(),
+                      "1Z" + id);
+                });
+    return run(
+        line.apply(0),
+        line.apply(1),
+        new Batch(
+            "UPDATE ordering_order SET shipped_at = %s, modified_at = %1$s WHERE id = ?"
+                .formatted(NOW),
+            i -> List.of(orders.get(i).id().value())));
   }
 
   private double run(Batch... batches) throws SQLException {
