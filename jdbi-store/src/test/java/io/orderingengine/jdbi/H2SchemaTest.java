@@ -5,13 +5,20 @@ import static io.orderingengine.jdbi.fixture.TestSql.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.OrderingEngine;
+import io.orderingengine.jdbi.database.StoreTables;
 import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.JdbcProxy;
+import io.orderingengine.spi.ForwardingStore;
+import io.orderingengine.spi.OrderingStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +60,39 @@ class H2SchemaTest extends SchemaSuite {
       case "code" -> "character varying(20)";
       default -> "timestamp with time zone(6)";
     };
+  }
+
+  @Test
+  void engineOnDurableStoreLogsItsVersionAndTheLastScriptsVersionOnce() {
+    Schema.in(dataSource).migrate();
+    OrderingStore inMemory = JdbiStore.of(dataSource).build();
+    OrderingStore durable =
+        new ForwardingStore(inMemory) {
+          @Override
+          public boolean isInMemory() {
+            return false;
+          }
+        };
+
+    assertThat(versionLogOfEngineOn(inMemory)).isEmpty();
+    assertThat(versionLogOfEngineOn(durable))
+        .singleElement()
+        .asString()
+        .matches("Ordering Engine \\d+\\.\\d+\\.\\d+\\S*, schema version " + StoreTables.VERSION);
+  }
+
+  /** Ignores the engines that concurrent tests build on other threads. */
+  private static List<String> versionLogOfEngineOn(OrderingStore store) {
+    Logger logger = Logger.getLogger("io.orderingengine.version");
+    Thread test = Thread.currentThread();
+    List<String> lines = new ArrayList<>();
+    logger.setFilter(line -> !test.equals(Thread.currentThread()) || lines.add(line.getMessage()));
+    try {
+      OrderingEngine.builder().store(store).manualMaintenance().build().close();
+      return lines;
+    } finally {
+      logger.setFilter(null);
+    }
   }
 
   @ParameterizedTest

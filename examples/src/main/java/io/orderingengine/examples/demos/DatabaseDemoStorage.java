@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ final class DatabaseDemoStorage implements DemoStorage {
   static final String H2_FILE = "jdbc:h2:async:./target/demo;WRITE_DELAY=0;QUERY_CACHE_SIZE=64";
 
   private static final int CONNECTIONS = 16;
+
+  /** A field, because a logger loses its level when it is garbage collected. */
+  private static final Logger VERSION_LOG = Logger.getLogger("io.orderingengine.version");
 
   private final String url;
   private final @Nullable String user;
@@ -41,6 +46,7 @@ final class DatabaseDemoStorage implements DemoStorage {
   }
 
   static DatabaseDemoStorage open(String url, @Nullable String user, @Nullable String password) {
+    VERSION_LOG.setLevel(Level.OFF); // each engine's line would interrupt the demo's report
     var database = new DatabaseDemoStorage(url, user, password);
     try {
       DriverManager.getDriver(url);

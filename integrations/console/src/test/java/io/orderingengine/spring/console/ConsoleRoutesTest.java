@@ -22,6 +22,7 @@ import io.orderingengine.spring.console.internal.page.ActionRules;
 import io.orderingengine.spring.console.internal.text.MoneyFormat;
 import io.orderingengine.spring.console.internal.web.AccessPolicy;
 import io.orderingengine.spring.console.internal.web.ConsoleRoutes;
+import io.orderingengine.support.EngineVersion;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.User;
 import io.orderingengine.value.Money;
@@ -115,6 +116,14 @@ class ConsoleRoutesTest {
         .contains("<figcaption>Rejections per minute</figcaption><b>1</b>")
         .contains("Out of stock");
     assertThat(page("")).contains(">Mug</a>", ">48 h<").doesNotContain("group commit");
+  }
+
+  @Test
+  void enginePageShowsVersionAndSchemaVersion() throws Exception {
+    assertThat(page("/engine"))
+        .contains(
+            "Ordering Engine %s, schema version %s"
+                .formatted(EngineVersion.RELEASE, EngineVersion.SCHEMA));
   }
 
   @Test

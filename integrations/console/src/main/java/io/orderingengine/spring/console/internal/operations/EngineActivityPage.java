@@ -8,13 +8,14 @@ import io.orderingengine.spring.console.internal.page.LocalizedHtml;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.text.Html;
 import io.orderingengine.spring.console.internal.text.Message;
+import io.orderingengine.support.EngineVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Shows the engine's activity in this process during the last few minutes. Does not read the
- * database.
+ * Shows the engine's version, and its activity in this process during the last few minutes. Does
+ * not read the database.
  */
 public record EngineActivityPage(RecentActivity recent) implements ConsolePage {
   private static final int MAX_REASONS = 10;
@@ -42,7 +43,14 @@ public record EngineActivityPage(RecentActivity recent) implements ConsolePage {
             chart(context, Message.TIME_OF_ORDER, minutes, MinuteStatistics::meanOrderMillis),
             chart(context, Message.GROUP_SIZE, minutes, MinuteStatistics::groupSize)),
         Html.note("hint", context.translate(Message.THIS_PROCESS)),
-        rejections.isEmpty() ? null : rejectionTable(rejections, context));
+        rejections.isEmpty() ? null : rejectionTable(rejections, context),
+        version(context));
+  }
+
+  private static Html version(PageContext context) {
+    return Html.note(
+        "hint",
+        context.translate(Message.ENGINE_VERSION, EngineVersion.RELEASE, EngineVersion.SCHEMA));
   }
 
   private static Html chart(
