@@ -4,9 +4,9 @@ import io.orderingengine.order.Orders;
 import io.orderingengine.spring.console.internal.action.ActionResult;
 import io.orderingengine.value.Outcome;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@link BulkCommand} needs to change orders.
@@ -34,22 +34,21 @@ record BulkStep(
 
   /** Makes the calls on several threads. After a failure, starts no further call, and throws. */
   void callEach(List<DisplayedOrder> shown, Call call) {
-    var failure = new AtomicReference<@Nullable RuntimeException>();
+    Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
     threads.forEach(
         shown,
         order -> {
           try {
-            if (failure.get() == null) {
+            if (failures.isEmpty()) {
               report.accept(
                   order, call.run(orders.ifVersion(order.version()), order, keyOf(order)));
             }
           } catch (RuntimeException e) {
-            failure.compareAndSet(null, e);
+            failures.add(e);
           }
         });
-    RuntimeException first = failure.get();
-    if (first != null) {
-      throw first;
+    if (!failures.isEmpty()) {
+      throw failures.remove();
     }
   }
 }
