@@ -1,6 +1,7 @@
 package io.orderingengine.contract;
 
 import io.orderingengine.contract.model.BrokenRulesContract;
+import io.orderingengine.contract.races.PlantedBugsContract;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 

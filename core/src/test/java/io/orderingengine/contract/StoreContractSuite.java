@@ -1,5 +1,6 @@
 package io.orderingengine.contract;
 
+import io.orderingengine.contract.groups.GroupCommitContracts;
 import org.junit.jupiter.api.Nested;
 
 /**
@@ -13,66 +14,5 @@ import org.junit.jupiter.api.Nested;
  */
 public abstract class StoreContractSuite extends CommandContractSuite {
   @Nested
-  class RememberedRows extends RememberedRowsContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
-
-  @Nested
-  class Groups extends GroupsContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
-
-  @Nested
-  class GroupDecisions extends GroupDecisionsContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
-
-  @Nested
-  class GroupFailures extends GroupFailuresContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
-
-  @Nested
-  class GroupedExternalIds extends GroupedExternalIdsContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
-
-  @Nested
-  class GroupEnds extends GroupEndsContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
-
-  @Nested
-  class GroupStages extends GroupStagesContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
-
-  @Nested
-  class GroupedAfterSales extends GroupedAfterSalesContract {
-    @Override
-    protected StoreFixture newFixture() {
-      return StoreContractSuite.this.newFixture();
-    }
-  }
+  class AboutGroups extends GroupCommitContracts {}
 }

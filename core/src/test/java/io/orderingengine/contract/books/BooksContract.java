@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.contract.SuitePart;
+import io.orderingengine.contract.books.trade.RandomTrade;
+import io.orderingengine.contract.books.trade.TradeBooks;
+import io.orderingengine.contract.books.trade.TradeSession;
+import io.orderingengine.contract.books.trade.TradeSituation;
 import io.orderingengine.contract.support.ClosedMarkInvariant;
 import io.orderingengine.contract.support.ContractClock;
 import io.orderingengine.spi.OrderingStore;
@@ -25,7 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("storage")
 @Tag("everything")
-public abstract class BooksContract {
+public abstract class BooksContract extends SuitePart {
   private static final int DEFAULT_STEPS = 150;
   private static final int STEPS = Integer.getInteger("books.steps", DEFAULT_STEPS);
   private static final int STEPS_PER_CHECK = 75;
@@ -34,11 +39,10 @@ public abstract class BooksContract {
   /** The number of seeds, from 1, in which every {@link TradeSituation} occurs. */
   private static final int COVERING_SEEDS = 8;
 
-  /** Returns a fixture with a new, empty store. */
-  protected abstract StoreFixture newFixture();
-
   /** Returns the default number of seeds. */
-  protected abstract int seeds();
+  private int seeds() {
+    return Math.max(2, Math.min(16, sequences() / 50));
+  }
 
   @Test
   void reportsMatchExpectedBooksExactly() {

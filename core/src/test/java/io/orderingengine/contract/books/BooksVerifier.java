@@ -115,7 +115,7 @@ public final class BooksVerifier {
   }
 
   /** Asserts that the accounts of all orders add up to the totals of the shop's whole life. */
-  static void assertAccountsAddUp(OrderingEngine engine, Totals total) {
+  public static void assertAccountsAddUp(OrderingEngine engine, Totals total) {
     List<OrderId> ids =
         engine
             .orders()

@@ -2,6 +2,7 @@ package io.orderingengine.contract.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.contract.books.trade.TradedCard;
 import io.orderingengine.contract.support.TestReads;
 import io.orderingengine.order.CreditNote;
 import io.orderingengine.order.CreditNoteLine;

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** The expected prices, discounts and refunds of one order. */
-final class ExpectedInvoice {
-  final Cart cart;
-  final List<Item> items;
-  Voucher coupon;
+public final class ExpectedInvoice {
+  public final Cart cart;
+  public final List<Item> items;
+  public Voucher coupon;
   private long goodwill;
   private long withheld;
 
   /** One order item, with its discount and its counts of refunded and unshipped units. */
-  static final class Item {
-    final Line line;
-    long discount;
+  public static final class Item {
+    public final Line line;
+    public long discount;
     long refunded;
-    long toShip;
+    public long toShip;
 
     Item(Line line) {
       this.line = line;
@@ -42,7 +42,7 @@ final class ExpectedInvoice {
     }
   }
 
-  ExpectedInvoice(Cart cart) {
+  public ExpectedInvoice(Cart cart) {
     this.cart = cart;
     items = cart.lines().stream().map(Item::new).toList();
     apply(cart.coupon());
@@ -52,7 +52,7 @@ final class ExpectedInvoice {
    * Sets the coupon, and splits the order's discounts among the items by the largest remainder
    * method.
    */
-  void apply(Voucher newCoupon) {
+  public void apply(Voucher newCoupon) {
     coupon = newCoupon;
     long goods = sum(Item::goods);
     long rest = Math.max(0, goods - cart.discount());
@@ -72,7 +72,7 @@ final class ExpectedInvoice {
         .forEach(item -> item.discount++);
   }
 
-  long sum(ToLongFunction<Item> value) {
+  public long sum(ToLongFunction<Item> value) {
     return items.stream().mapToLong(value).sum();
   }
 
@@ -80,7 +80,7 @@ final class ExpectedInvoice {
     return items.stream().filter(item -> item.line.option() == option).findAny().orElseThrow();
   }
 
-  long amount() {
+  public long amount() {
     return sum(item -> item.worth(item.line.units())) + cart.fee();
   }
 

@@ -1,10 +1,11 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.ModelState.Coupon;
-import io.orderingengine.contract.model.ModelState.Issued;
-import io.orderingengine.contract.model.ModelState.Option;
-import io.orderingengine.contract.model.ModelState.Order;
-import io.orderingengine.contract.model.ModelState.User;
+import io.orderingengine.contract.model.rules.ModelState.Coupon;
+import io.orderingengine.contract.model.rules.ModelState.Issued;
+import io.orderingengine.contract.model.rules.ModelState.Option;
+import io.orderingengine.contract.model.rules.ModelState.Order;
+import io.orderingengine.contract.model.rules.ModelState.User;
+import io.orderingengine.contract.model.rules.ReferenceModel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean hasStock(Option option, long quantity) {
+              public boolean hasStock(Option option, long quantity) {
                 return option.stock > quantity;
               }
             });
@@ -41,7 +42,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              long discount(long price, long total) {
+              public long discount(long price, long total) {
                 return price;
               }
             });
@@ -50,7 +51,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean isOwner(Issued issued, User user) {
+              public boolean isOwner(Issued issued, User user) {
                 return true;
               }
             });
@@ -59,21 +60,21 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              void releaseCoupon(Issued issued) {}
+              public void releaseCoupon(Issued issued) {}
             });
     mutants.put(
         "writes no refund down",
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              void refund(Order order, long amount) {}
+              public void refund(Order order, long amount) {}
             });
     mutants.put(
         "ends a moment too late",
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean isOver(Instant end) {
+              public boolean isOver(Instant end) {
                 return now.isAfter(end);
               }
             });
@@ -82,7 +83,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean isSame(Object content, Object other) {
+              public boolean isSame(Object content, Object other) {
                 return true;
               }
             });
@@ -91,7 +92,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean isVisible(Order order, Long caller) {
+              public boolean isVisible(Order order, Long caller) {
                 return true;
               }
             });
@@ -100,7 +101,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              Instant modified(Instant last) {
+              public Instant modified(Instant last) {
                 return now;
               }
             });
@@ -109,7 +110,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean isOpen(Coupon coupon) {
+              public boolean isOpen(Coupon coupon) {
                 return true;
               }
             });
@@ -118,7 +119,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean hasLeft(Coupon coupon) {
+              public boolean hasLeft(Coupon coupon) {
                 return coupon.quantity >= 0;
               }
             });
@@ -127,7 +128,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              long remainingAllowance(User user, Option option) {
+              public long remainingAllowance(User user, Option option) {
                 return option.perCustomer;
               }
             });
@@ -136,7 +137,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              Option counter(List<Option> options) {
+              public Option counter(List<Option> options) {
                 return options.get(options.size() - 1);
               }
             });
@@ -145,7 +146,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean reachesMinimum(long total, Call.Terms terms) {
+              public boolean reachesMinimum(long total, Call.Terms terms) {
                 return true;
               }
             });
@@ -154,7 +155,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              boolean isShipped(Order order) {
+              public boolean isShipped(Order order) {
                 return false;
               }
             });
@@ -163,7 +164,7 @@ final class BasicRuleMutants {
         (start, unpaidFor) ->
             new ReferenceModel(start, unpaidFor) {
               @Override
-              Instant end(Issued issued) {
+              public Instant end(Issued issued) {
                 return issued.expires;
               }
             });

@@ -3,7 +3,9 @@ package io.orderingengine.contract.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.contract.StoreFixture;
-import io.orderingengine.contract.model.CallSequenceGenerator.Topic;
+import io.orderingengine.contract.model.generators.CallSequenceGenerator;
+import io.orderingengine.contract.model.generators.CallSequenceGenerator.Topic;
+import io.orderingengine.contract.model.rules.ReferenceModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;

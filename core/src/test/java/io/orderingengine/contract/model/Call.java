@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.contract.model.drivers.EntityNumbers;
 import io.orderingengine.contract.support.FakeProvider.Response;
 import io.orderingengine.payment.PaymentEvent;
 import java.math.BigDecimal;
@@ -14,7 +15,7 @@ import java.util.function.Supplier;
  * than by store ids: user 1 is the first user registered, and option 3 is the third option added.
  * An omitted key, external id, coupon or user is null.
  */
-sealed interface Call {
+public sealed interface Call {
 
   /** A command on an existing order. */
   sealed interface OnOrder extends Call {
@@ -78,11 +79,11 @@ sealed interface Call {
    * isPercent}. {@code scope} is null if the coupon is for all products.
    */
   record Terms(long discount, boolean isPercent, Long atMost, long minimum, Scope scope) {
-    Terms(long discount, boolean isPercent, Long atMost, long minimum) {
+    public Terms(long discount, boolean isPercent, Long atMost, long minimum) {
       this(discount, isPercent, atMost, minimum, null);
     }
 
-    boolean includes(long product) {
+    public boolean includes(long product) {
       return scope == null || (scope.product == product) != scope.isExcluded;
     }
   }
@@ -119,11 +120,11 @@ sealed interface Call {
 
   /** A cart line, with the item's own charge and discount. A null price means the catalog's. */
   record Line(long option, long quantity, long charge, long discount, Long price) {
-    Line(long option, long quantity, long charge, long discount) {
+    public Line(long option, long quantity, long charge, long discount) {
       this(option, quantity, charge, discount, null);
     }
 
-    Line(long option, long quantity) {
+    public Line(long option, long quantity) {
       this(option, quantity, 0, 0);
     }
   }
@@ -141,7 +142,7 @@ sealed interface Call {
       String key,
       Long expectedPayment)
       implements Call {
-    Order(
+    public Order(
         boolean paysNow,
         long user,
         List<Line> lines,
@@ -254,7 +255,7 @@ sealed interface Call {
   record RefundWebhook(long order, boolean hasFailed) implements OnSending {}
 
   record Returned(long option, long quantity, boolean restocked, long kept) {
-    Returned(long option, long quantity, boolean restocked) {
+    public Returned(long option, long quantity, boolean restocked) {
       this(option, quantity, restocked, 0);
     }
   }
@@ -309,19 +310,19 @@ sealed interface Call {
       Rates rates,
       List<String> holds)
       implements OnCheckout {
-    Cart(Order order, Long claim, Map<String, String> metadata) {
+    public Cart(Order order, Long claim, Map<String, String> metadata) {
       this(order, claim, metadata, null, null, List.of());
     }
 
-    Cart with(Replacing other) {
+    public Cart with(Replacing other) {
       return new Cart(order, claim, metadata, other, rates, holds);
     }
 
-    Cart taxed(Rates other) {
+    public Cart taxed(Rates other) {
       return new Cart(order, claim, metadata, replacing, other, holds);
     }
 
-    Cart holding(List<String> names) {
+    public Cart holding(List<String> names) {
       return new Cart(order, claim, metadata, replacing, rates, names);
     }
   }
@@ -334,7 +335,7 @@ sealed interface Call {
       BigDecimal ofFee,
       RoundingMode rounding) {
     /** Returns random rates, or null for half of the carts. */
-    static Rates random(Random random) {
+    public static Rates random(Random random) {
       List<String> all = List.of("0", "8.875", "19", "19", "50", "100");
       Supplier<BigDecimal> percent = () -> new BigDecimal(all.get(random.nextInt(all.size())));
       RoundingMode mode = RoundingMode.valueOf(random.nextInt(7)); // all but UNNECESSARY
@@ -343,7 +344,7 @@ sealed interface Call {
           : new Rates(random.nextBoolean(), percent.get(), percent.get(), percent.get(), mode);
     }
 
-    BigDecimal of(long option) {
+    public BigDecimal of(long option) {
       return option == 2 ? ofSecond : standard;
     }
   }
@@ -353,11 +354,11 @@ sealed interface Call {
 
   /** The order that a cart replaces. {@code owner} is null unless the cart names an owner. */
   record Replacing(long order, Long owner) {
-    static Replacing own(long order) {
+    public static Replacing own(long order) {
       return new Replacing(order, null);
     }
 
-    static Replacing orderOf(Long owner, long order) {
+    public static Replacing orderOf(Long owner, long order) {
       return new Replacing(order, owner);
     }
   }

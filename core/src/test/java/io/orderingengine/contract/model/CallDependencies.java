@@ -25,7 +25,8 @@ import io.orderingengine.contract.model.Call.SetStock;
 import io.orderingengine.contract.model.Call.Stop;
 import io.orderingengine.contract.model.Call.TopUp;
 import io.orderingengine.contract.model.Call.Withdraw;
-import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.contract.model.drivers.EntityNumbers;
+import io.orderingengine.contract.model.drivers.EntityNumbers.Kind;
 
 /** Determines whether a call can share a group commit with the calls before it. */
 final class CallDependencies {

@@ -2,8 +2,9 @@ package io.orderingengine.contract.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.orderingengine.contract.BackgroundCall;
-import io.orderingengine.contract.GroupCommitHarness;
+import io.orderingengine.contract.groups.GroupCommitHarness;
+import io.orderingengine.contract.model.drivers.EngineDriver;
+import io.orderingengine.contract.support.BackgroundCall;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

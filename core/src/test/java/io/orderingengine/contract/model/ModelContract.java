@@ -3,6 +3,9 @@ package io.orderingengine.contract.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.contract.StoreFixture;
+import io.orderingengine.contract.SuitePart;
+import io.orderingengine.contract.model.generators.CallSequenceGenerator;
+import io.orderingengine.contract.model.rules.ReferenceModel;
 import io.orderingengine.contract.support.InterceptingRows;
 import io.orderingengine.contract.wallet.Wallet;
 import io.orderingengine.contract.wallet.WalletAction;
@@ -34,21 +37,11 @@ import org.junit.jupiter.api.TestInfo;
  */
 @Tag("storage")
 @Tag("everything")
-public abstract class ModelContract {
+public abstract class ModelContract extends SuitePart {
   private static final int RARE_SEQUENCES = 20_000;
 
   /** The least number of sequences that run in groups, and that are audited. */
   private static final int MIN_SEQUENCES = 5;
-
-  /** Returns a fixture with a new, empty store. */
-  protected abstract StoreFixture newFixture();
-
-  /**
-   * Returns the number of sequences to run. Override it to run fewer if stores are slow to create.
-   */
-  protected int sequences() {
-    return 2_000;
-  }
 
   private boolean coversEveryResult = true;
 

@@ -1,6 +1,9 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.contract.model.rules.ModelPayment;
+import io.orderingengine.contract.model.rules.ModelState;
+import io.orderingengine.contract.model.rules.ModelState.Order;
+import io.orderingengine.contract.model.rules.ReferenceModel;
 import io.orderingengine.payment.PaymentEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +61,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long reductionShare(long reduction, long value, long remainingValue) {
+    public long reductionShare(long reduction, long value, long remainingValue) {
       return 0;
     }
   }
@@ -69,7 +72,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long remainingFee(Order order) {
+    public long remainingFee(Order order) {
       return order.fee;
     }
   }
@@ -80,7 +83,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long totalRefunds(Order order) {
+    public long totalRefunds(Order order) {
       return order.isReturned() ? order.amount() : super.totalRefunds(order);
     }
   }
@@ -91,7 +94,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long totalRefunds(Order order) {
+    public long totalRefunds(Order order) {
       long charges = order.items.stream().mapToLong(ModelState.Item::charge).sum();
       return Math.min(super.totalRefunds(order), order.amount() - charges);
     }
@@ -103,7 +106,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long providerShare(Order order, long returned) {
+    public long providerShare(Order order, long returned) {
       return Math.max(0, returned - (order.amount() - order.providerPart()));
     }
   }
@@ -114,7 +117,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long percentageBase(long goods, Order order) {
+    public long percentageBase(long goods, Order order) {
       return goods + order.fee;
     }
   }
@@ -125,7 +128,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long owed(Order order, long surplus) {
+    public long owed(Order order, long surplus) {
       return 0;
     }
   }
@@ -136,7 +139,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long owed(Order order, long surplus) {
+    public long owed(Order order, long surplus) {
       return order.is("CANCELLED") ? 2 * surplus : surplus;
     }
   }
@@ -147,7 +150,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long refunded(ModelPayment payment) {
+    public long refunded(ModelPayment payment) {
       return payment.sum(PaymentEvent.Type.REFUNDED);
     }
   }
@@ -158,7 +161,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long reversed(ModelPayment payment) {
+    public long reversed(ModelPayment payment) {
       return payment.sum(PaymentEvent.Type.REVERSED) - payment.sum(PaymentEvent.Type.REINSTATED);
     }
   }
@@ -169,7 +172,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long matchedAmount(ModelPayment payment, long amount) {
+    public long matchedAmount(ModelPayment payment, long amount) {
       return 0;
     }
   }
@@ -180,7 +183,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long shareOfRefused(long held) {
+    public long shareOfRefused(long held) {
       return held;
     }
   }
@@ -191,7 +194,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long possiblyReversed(ModelPayment payment) {
+    public long possiblyReversed(ModelPayment payment) {
       return 0;
     }
   }
@@ -202,7 +205,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long released(Order order, long surplus) {
+    public long released(Order order, long surplus) {
       return 0;
     }
   }
@@ -213,7 +216,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long dueAfterChargeback(long shortfall, long unsettledReversals) {
+    public long dueAfterChargeback(long shortfall, long unsettledReversals) {
       return shortfall;
     }
   }
@@ -224,7 +227,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    boolean hasEffect(ModelPayment payment) {
+    public boolean hasEffect(ModelPayment payment) {
       return true;
     }
   }
@@ -235,7 +238,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long withheld(long wanted, long worth) {
+    public long withheld(long wanted, long worth) {
       return wanted;
     }
   }
@@ -246,7 +249,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    boolean isAccepted(Order order) {
+    public boolean isAccepted(Order order) {
       return false;
     }
   }
@@ -257,7 +260,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long receivedAfter(ModelPayment payment, long total) {
+    public long receivedAfter(ModelPayment payment, long total) {
       return payment.order.is("PLACED") || total != payment.received || total > Integer.MAX_VALUE
           ? super.receivedAfter(payment, total)
           : 2 * total;
@@ -270,7 +273,7 @@ record ModelMutant(String name, String expectedText, BasicRuleMutants.MutantFact
     }
 
     @Override
-    long providerShare(Order order, long returned) {
+    public long providerShare(Order order, long returned) {
       return Math.min(returned, order.providerPart());
     }
   }

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.contract.model.rules.ReferenceModel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    boolean reusesKeyOnRetry() {
+    public boolean reusesKeyOnRetry() {
       return false;
     }
   }
@@ -35,7 +36,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    boolean needsNewKeyAfterRefusal(boolean hasUnknownOutcome) {
+    public boolean needsNewKeyAfterRefusal(boolean hasUnknownOutcome) {
       return false;
     }
   }
@@ -46,7 +47,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    boolean isKeyStillValid(Instant firstAttempt) {
+    public boolean isKeyStillValid(Instant firstAttempt) {
       return true;
     }
   }
@@ -57,7 +58,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    boolean mayHaveSentClaimed() {
+    public boolean mayHaveSentClaimed() {
       return false;
     }
   }
@@ -68,7 +69,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    Duration backoff(int attempts) {
+    public Duration backoff(int attempts) {
       return super.backoff(1);
     }
   }
@@ -79,7 +80,7 @@ final class RefundSendingMutants {
     }
 
     @Override
-    int maxAttempts() {
+    public int maxAttempts() {
       return 11;
     }
   }

@@ -2,7 +2,8 @@ package io.orderingengine.contract.model;
 
 import io.orderingengine.catalog.ProductId;
 import io.orderingengine.catalog.ProductOptionId;
-import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.contract.model.drivers.EntityNumbers;
+import io.orderingengine.contract.model.drivers.EntityNumbers.Kind;
 import io.orderingengine.coupon.CouponId;
 import io.orderingengine.coupon.IssuedCoupon;
 import io.orderingengine.coupon.IssuedCouponId;
@@ -22,10 +23,10 @@ import java.util.List;
  * Formats the engine's rejections in the model's text format: the code, followed by the fields. Ids
  * are replaced with the model's entity numbers.
  */
-final class RejectionFormatter {
+public final class RejectionFormatter {
   private final EntityNumbers numbers;
 
-  RejectionFormatter(EntityNumbers numbers) {
+  public RejectionFormatter(EntityNumbers numbers) {
     this.numbers = numbers;
   }
 
@@ -33,7 +34,7 @@ final class RejectionFormatter {
    * Formats a rejection. Omits the id in {@link ExternalIdTaken}, because the id is a plain {@code
    * long} that could belong to any entity type.
    */
-  String text(Rejection reason) {
+  public String text(Rejection reason) {
     if (reason instanceof ExternalIdTaken taken) {
       return ResultFormat.rejection(reason.code(), taken.externalId());
     }

@@ -4,17 +4,17 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** The text format used to compare the model's results and rows with the engine's. */
-final class ResultFormat {
-  static final String INVALID_ARGUMENT = "bad argument";
+public final class ResultFormat {
+  public static final String INVALID_ARGUMENT = "bad argument";
 
-  static final String NOTHING = "nothing";
-  static final String ORDER_MONEY = "money of the order";
+  public static final String NOTHING = "nothing";
+  public static final String ORDER_MONEY = "money of the order";
   private static final String REJECTION_PREFIX = "no ";
 
   private ResultFormat() {}
 
   /** Formats a rejection from its code and fields. */
-  static String rejection(String code, Object... facts) {
+  public static String rejection(String code, Object... facts) {
     return REJECTION_PREFIX + line(code, facts);
   }
 
@@ -22,18 +22,18 @@ final class ResultFormat {
    * Omits the issued coupon from the rejection of a claim whose conditions the cart does not meet.
    * The engine reports the campaign's id there if the user never held the coupon.
    */
-  static String withoutClaimedId(boolean isClaim, String answer) {
+  public static String withoutClaimedId(boolean isClaim, String answer) {
     return isClaim
         ? answer.replaceFirst("(BELOW_MINIMUM_ORDER|COUPON_NOT_APPLICABLE) \\d+", "$1 -")
         : answer;
   }
 
-  static boolean isAccepted(String answer) {
+  public static boolean isAccepted(String answer) {
     return !answer.startsWith(REJECTION_PREFIX) && !answer.equals(INVALID_ARGUMENT);
   }
 
   /** Formats a row or a result as its kind followed by its values, with "-" for null. */
-  static String line(String what, Object... facts) {
+  public static String line(String what, Object... facts) {
     return what
         + Arrays.stream(facts)
             .map(fact -> " " + (fact == null ? "-" : fact))

@@ -1,5 +1,6 @@
 package io.orderingengine.contract.model;
 
+import io.orderingengine.contract.model.drivers.EngineDriver;
 import java.util.List;
 
 /** Executes calls one at a time, without group commit. */

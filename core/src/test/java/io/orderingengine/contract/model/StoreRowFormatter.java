@@ -1,6 +1,8 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.EntityNumbers.Kind;
+import io.orderingengine.contract.model.drivers.EntityNumbers;
+import io.orderingengine.contract.model.drivers.EntityNumbers.Kind;
+import io.orderingengine.contract.model.rules.ModelState;
 import io.orderingengine.event.EventType;
 import io.orderingengine.spi.CouponProductRow;
 import io.orderingengine.spi.CouponRow;
@@ -29,7 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Formats a store's rows as text lines, for comparison with the model's state. */
-final class StoreRowFormatter {
+public final class StoreRowFormatter {
   private static final int CHUNK = 1_000;
   private static final Pattern PRODUCT = Pattern.compile("(\\d+):(-?\\d+)");
 
@@ -50,7 +52,7 @@ final class StoreRowFormatter {
    *
    * @param withoutDrift converts the times that an order's sequence may move
    */
-  static List<String> of(
+  public static List<String> of(
       StoreQueries queries, EntityNumbers numbers, UnaryOperator<Instant> withoutDrift) {
     var rows = new StoreRowFormatter(queries, numbers, withoutDrift);
     rows.readUsers();
@@ -331,7 +333,7 @@ final class StoreRowFormatter {
   }
 
   /** Returns one line per order with the order's total pending refunds. */
-  static List<String> owed(Map<Long, BigInteger> byOrder) {
+  public static List<String> owed(Map<Long, BigInteger> byOrder) {
     return byOrder.entrySet().stream()
         .map(sum -> ResultFormat.line("owed", sum.getKey(), sum.getValue()))
         .sorted()

@@ -1,6 +1,7 @@
 package io.orderingengine.contract.model;
 
-import io.orderingengine.contract.model.ModelState.Order;
+import io.orderingengine.contract.model.rules.ModelState.Order;
+import io.orderingengine.contract.model.rules.ReferenceModel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +27,7 @@ final class UnpaidOrderMutants {
     }
 
     @Override
-    long ownDiscount(Order order) {
+    public long ownDiscount(Order order) {
       return 0;
     }
   }
@@ -37,7 +38,7 @@ final class UnpaidOrderMutants {
     }
 
     @Override
-    void refundExcess(Order order, long excess) {}
+    public void refundExcess(Order order, long excess) {}
   }
 
   private static final class NoGrace extends ReferenceModel {
@@ -46,7 +47,7 @@ final class UnpaidOrderMutants {
     }
 
     @Override
-    Duration gracePeriod() {
+    public Duration gracePeriod() {
       return Duration.ZERO;
     }
   }
@@ -57,7 +58,7 @@ final class UnpaidOrderMutants {
     }
 
     @Override
-    Instant postponed(Order order) {
+    public Instant postponed(Order order) {
       return order.expires;
     }
   }

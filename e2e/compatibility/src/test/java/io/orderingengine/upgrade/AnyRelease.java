@@ -4,11 +4,11 @@ import io.orderingengine.OrderingEngine;
 import io.orderingengine.OrderingEngineBuilder;
 
 /** Calls that work with the jars of every release. */
-final class AnyRelease {
+public final class AnyRelease {
   private AnyRelease() {}
 
   /** Returns a builder of an engine that starts no maintenance by itself. */
-  static OrderingEngineBuilder builder() {
+  public static OrderingEngineBuilder builder() {
     OrderingEngineBuilder builder = OrderingEngine.builder();
     try {
       return builder.manualMaintenance();

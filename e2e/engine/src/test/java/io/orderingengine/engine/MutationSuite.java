@@ -41,7 +41,7 @@ class MutationSuite extends CommandContractSuite {
   static final class FastTestsOnly implements ExecutionCondition {
     private static final Pattern LEFT_OUT =
         Pattern.compile(
-            "nested-class:(Racing|Events|EventOutages|Guards|Commits|AgainstTheModel)]"
+            "nested-class:(Races|Events|EventOutages|Guards|Commit|AgainstTheModel)]"
                 + "|reportsStayConsistentWith");
 
     @Override

@@ -3,7 +3,7 @@ package io.orderingengine.explorer;
 import java.util.List;
 
 /** What the shop and the customer have agreed on. No amount comes from the engine's order. */
-final class Bill {
+public final class Bill {
   private final Cart cart;
 
   /** The units that were neither returned nor dropped. */
@@ -43,7 +43,7 @@ final class Bill {
   }
 
   /** Returns what the shop may keep. */
-  long total() {
+  public long total() {
     return isCancelled ? 0 : Math.max(0, goods() + fee() - goodwill);
   }
 
@@ -65,7 +65,7 @@ final class Bill {
     return !isCancelled && units > 0;
   }
 
-  List<Object> state() {
+  public List<Object> state() {
     return List.of(
         cart,
         units,

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.orderingengine.Maintenance;
 import io.orderingengine.OrderingEngine;
+import io.orderingengine.explorer.pairs.Rehearsal;
 import io.orderingengine.order.UserOrders;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -20,9 +21,9 @@ import java.util.stream.Stream;
  *
  * @param receiver the call that returns the receiver, such as {@code orders()}; null for the engine
  */
-record Call(Call receiver, Method method, List<Object> arguments) {
+public record Call(Call receiver, Method method, List<Object> arguments) {
   /** Returns a view of the engine that reports each command and query before it runs. */
-  static OrderingEngine recording(OrderingEngine engine, Consumer<Call> calls) {
+  public static OrderingEngine recording(OrderingEngine engine, Consumer<Call> calls) {
     return (OrderingEngine) recording(OrderingEngine.class, engine, null, calls);
   }
 
@@ -44,7 +45,7 @@ record Call(Call receiver, Method method, List<Object> arguments) {
   }
 
   /** Makes the call, and returns its answer. */
-  Object on(OrderingEngine engine) {
+  public Object on(OrderingEngine engine) {
     try {
       return method.invoke(receiver == null ? engine : receiver.on(engine), arguments.toArray());
     } catch (InvocationTargetException thrown) {
@@ -56,24 +57,24 @@ record Call(Call receiver, Method method, List<Object> arguments) {
     }
   }
 
-  Call withArguments(UnaryOperator<Object> change) {
+  public Call withArguments(UnaryOperator<Object> change) {
     return new Call(receiver, method, arguments.stream().map(change).toList());
   }
 
   /** Returns the call with another idempotency key, if it has a key. */
-  Call withOtherKey() {
+  public Call withOtherKey() {
     return withArguments(
         each -> each instanceof String key && key.startsWith("id-") ? "other-" + key : each);
   }
 
   /** Returns whether the call repairs a race with a second commit. */
-  boolean mayCommitTwice() {
+  public boolean mayCommitTwice() {
     return method.getName().equals("setStockLevel")
         || (method.getName().equals("adjustIncoming") && (long) arguments.get(1) < 0);
   }
 
   /** Returns whether the call is a series of commands, which cannot join a transaction. */
-  boolean isMaintenance() {
+  public boolean isMaintenance() {
     return method.getDeclaringClass() == Maintenance.class;
   }
 

@@ -1,7 +1,7 @@
 package io.orderingengine.explorer;
 
 /** How the customer has ordered two units. */
-enum Cart {
+public enum Cart {
   CARD_ONLY(0, 0, 0),
   /** The only untaxed cart that pays for delivery. */
   DELIVERY_FEE(300, 0, 0),

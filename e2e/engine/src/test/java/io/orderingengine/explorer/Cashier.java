@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
  * Collects or writes off amounts due, corrects transfers, and turns pending refunds into store
  * credit and back.
  */
-record Cashier(SmallShop shop) {
-  static final String MISTYPED = "mistyped";
+public record Cashier(SmallShop shop) {
+  public static final String MISTYPED = "mistyped";
 
   /** Bounds the wait for a refund to need an operator, and keeps the wait below an hour. */
   private static final int MAX_ROUNDS = 4;

@@ -1,5 +1,6 @@
 package io.orderingengine.explorer;
 
+import io.orderingengine.explorer.pairs.Rehearsal;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;

@@ -10,9 +10,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A sequence of actions on an order that can be edited. */
-record EditPath(EditStart start, List<EditAction> actions) {
+public record EditPath(EditStart start, List<EditAction> actions) {
   /** The states from which pairs of calls start. */
-  static final List<EditPath> STARTS =
+  public static final List<EditPath> STARTS =
       List.of(
           of(EditStart.Paid.BY_CARD, EditStart.Tax.INCLUDED),
           of(EditStart.Paid.BY_BOTH, EditStart.Tax.NONE, EditAction.UPSIZE),
@@ -25,7 +25,7 @@ record EditPath(EditStart start, List<EditAction> actions) {
               EditAction.PAY_SOME_BY_CARD),
           of(EditStart.Paid.NOT_YET, EditStart.Tax.INCLUDED, EditAction.UPSIZE));
 
-  static EditPath of(EditStart.Paid paid, EditStart.Tax tax, EditAction... actions) {
+  public static EditPath of(EditStart.Paid paid, EditStart.Tax tax, EditAction... actions) {
     return new EditPath(new EditStart(paid, tax), List.of(actions));
   }
 
@@ -33,7 +33,7 @@ record EditPath(EditStart start, List<EditAction> actions) {
     return new EditPath(start, Stream.concat(actions.stream(), Stream.of(action)).toList());
   }
 
-  EditedOrder run(OrderingStore store, UnaryOperator<OrderingEngine> view) {
+  public EditedOrder run(OrderingStore store, UnaryOperator<OrderingEngine> view) {
     var order = new EditedOrder(start, store, view);
     actions.forEach(order::perform);
     return order;

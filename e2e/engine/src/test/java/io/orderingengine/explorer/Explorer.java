@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A breadth-first search over all sequences of steps, which visits each state once. */
-final class Explorer {
+public final class Explorer {
   /** The starting states. Their steps do not count towards the depth. */
-  static final List<Path> STARTS =
+  public static final List<Path> STARTS =
       List.of(
           Path.of(Cart.OWN_DISCOUNT),
           Path.of(Cart.POINTS_AND_COUPON),
@@ -35,7 +35,7 @@ final class Explorer {
           Path.of(Cart.DELIVERY_FEE, SHIP_ONE, SHIP_REST));
 
   /** Further starting states, which count as one step, to bound the time of the search. */
-  static final List<Path> SHALLOW_STARTS =
+  public static final List<Path> SHALLOW_STARTS =
       List.of(
           Path.of(Cart.FREE_DELIVERY),
           Path.of(Cart.STACKED),
@@ -83,8 +83,8 @@ final class Explorer {
   /** The shortest sequence that breaks each rule. */
   private final Map<String, Path> findings = new TreeMap<>();
 
-  record Path(Cart cart, List<Step> steps) {
-    static Path of(Cart cart, ShopAction... actions) {
+  public record Path(Cart cart, List<Step> steps) {
+    public static Path of(Cart cart, ShopAction... actions) {
       return new Path(cart, Arrays.stream(actions).map(Step::of).toList());
     }
 
@@ -178,7 +178,7 @@ final class Explorer {
     }
   }
 
-  static void inspect(SmallShop shop) {
+  public static void inspect(SmallShop shop) {
     var shopkeeper = new Shopkeeper(shop);
     shopkeeper.check();
     shopkeeper.checkDays();

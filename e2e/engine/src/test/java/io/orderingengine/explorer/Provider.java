@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.logging.Logger;
 
 /** The payment provider, which holds the money of the order's only payment. */
-final class Provider implements RefundHandler, PaymentCloser {
+public final class Provider implements RefundHandler, PaymentCloser {
   /** What the network loses of a refund call. */
   enum Loss {
     NONE,
@@ -48,7 +48,7 @@ final class Provider implements RefundHandler, PaymentCloser {
   long disputed;
 
   /** The engine's last refund, or null. */
-  PaymentEvent lastRefund;
+  public PaymentEvent lastRefund;
 
   /** The last refund whose response was lost, or null. */
   private PaymentEvent unanswered;
@@ -164,7 +164,7 @@ final class Provider implements RefundHandler, PaymentCloser {
     return received > 0 ? CloseResult.paid(events) : CloseResult.cancelled();
   }
 
-  List<Object> state() {
+  public List<Object> state() {
     return Arrays.asList(
         unrecorded.stream().map(event -> event.type() + " " + event.amount()).toList(),
         received,

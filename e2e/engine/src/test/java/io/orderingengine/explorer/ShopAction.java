@@ -19,7 +19,7 @@ import java.util.List;
  * What can happen next. A fact changes only the world, and the engine must accept it afterwards. A
  * wish is a call that the engine may reject, and changes the world only if it is accepted.
  */
-enum ShopAction {
+public enum ShopAction {
   PAY_BY_CARD(Source.PROVIDER),
   PAY_HALF_BY_CARD(Source.PROVIDER),
   DASHBOARD_REFUND_SOME(Source.PROVIDER),
@@ -131,7 +131,7 @@ enum ShopAction {
   }
 
   /** Returns whether the action is physically possible, and the shop's store has its tables. */
-  boolean isPossible(SmallShop shop) {
+  public boolean isPossible(SmallShop shop) {
     Warehouse warehouse = shop.warehouse;
     Provider provider = shop.provider;
     return switch (this) {
@@ -185,7 +185,7 @@ enum ShopAction {
     };
   }
 
-  void run(SmallShop shop) {
+  public void run(SmallShop shop) {
     Orders orders = shop.orders;
     Warehouse warehouse = shop.warehouse;
     Provider provider = shop.provider;

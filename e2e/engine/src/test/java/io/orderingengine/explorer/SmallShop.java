@@ -10,6 +10,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.coupon.IssuedCouponStatus;
 import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.event.EventType;
+import io.orderingengine.explorer.pairs.Rehearsal;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;
@@ -44,24 +45,25 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** An engine with one order of two units, and the world around that order. */
-final class SmallShop {
+public final class SmallShop {
   static final LocalDate FIRST_DAY = LocalDate.of(2026, 3, 1);
-  static final PageRequest PAGE = PageRequest.oldestFirst(10);
+  public static final PageRequest PAGE = PageRequest.oldestFirst(10);
   private static final long OPENING_POINTS = 10_000;
 
-  final SettableClock clock = SettableClock.at(FIRST_DAY.atStartOfDay(ZoneOffset.UTC).toInstant());
+  public final SettableClock clock =
+      SettableClock.at(FIRST_DAY.atStartOfDay(ZoneOffset.UTC).toInstant());
   final Warehouse warehouse = new Warehouse();
-  final Provider provider = new Provider();
-  final Cart cart;
-  final Bill bill;
+  public final Provider provider = new Provider();
+  public final Cart cart;
+  public final Bill bill;
   final Clerk clerk;
 
-  final OrderingEngine engine;
-  final Orders orders;
-  final Payments payments;
-  final UserId user;
-  final ProductOptionId mug;
-  final OrderId id;
+  public final OrderingEngine engine;
+  public final Orders orders;
+  public final Payments payments;
+  public final UserId user;
+  public final ProductOptionId mug;
+  public final OrderId id;
   final CouponId campaign;
 
   /** The coupon whose discount the engine calculates. */
@@ -92,18 +94,18 @@ final class SmallShop {
   boolean isHeld;
 
   /** Whether each command is compared with its dry run. */
-  boolean rehearses;
+  public boolean rehearses;
 
-  int commits;
+  public int commits;
 
   private int ids;
 
-  SmallShop(Cart cart, OrderingStore store) {
+  public SmallShop(Cart cart, OrderingStore store) {
     this(cart, store, UnaryOperator.identity());
   }
 
   /** Creates a shop that makes its calls through a view of the engine. */
-  SmallShop(Cart cart, OrderingStore store, UnaryOperator<OrderingEngine> view) {
+  public SmallShop(Cart cart, OrderingStore store, UnaryOperator<OrderingEngine> view) {
     this.cart = cart;
     bill = new Bill(cart);
     var builder =
@@ -154,7 +156,7 @@ final class SmallShop {
   }
 
   /** Returns the cart with which the customer has ordered. */
-  Checkout checkout() {
+  public Checkout checkout() {
     return checkout(coupon);
   }
 
@@ -183,13 +185,13 @@ final class SmallShop {
   }
 
   /** Performs an action if it is possible, and records its facts at once. */
-  void perform(ShopAction action) {
+  public void perform(ShopAction action) {
     if (action.isPossible(this)) {
       perform(Step.of(action));
     }
   }
 
-  void perform(Step step) {
+  public void perform(Step step) {
     clock.advance(Duration.ofSeconds(1));
     if (step.action().source == ShopAction.Source.WISH) {
       watch(() -> step.run(this));
@@ -235,7 +237,7 @@ final class SmallShop {
     warehouse.toPack = Math.max(0, warehouse.toPack - 1);
   }
 
-  void require(boolean holds, String rule) {
+  public void require(boolean holds, String rule) {
     if (!holds) {
       brokenRules.add(rule);
     }
@@ -246,11 +248,11 @@ final class SmallShop {
     return outcome.isAccepted();
   }
 
-  String newId() {
+  public String newId() {
     return "id-" + ++ids;
   }
 
-  Order order() {
+  public Order order() {
     return engine.orders().find(id).orElseThrow();
   }
 
@@ -308,7 +310,7 @@ final class SmallShop {
   }
 
   /** Describes the state without ids, versions and exact times, so that equal states merge. */
-  String state() {
+  public String state() {
     Order order = order();
     return Arrays.asList(
             order.state(),

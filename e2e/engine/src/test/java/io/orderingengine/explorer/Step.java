@@ -9,13 +9,13 @@ import java.util.stream.Stream;
  *
  * @param isLate whether the fact stays unrecorded until a later step
  */
-record Step(ShopAction action, boolean isLate) {
+public record Step(ShopAction action, boolean isLate) {
   static final List<Step> ALL =
       Arrays.stream(ShopAction.values())
           .flatMap(each -> each.isFact() ? Stream.of(of(each), late(each)) : Stream.of(of(each)))
           .toList();
 
-  static Step of(ShopAction action) {
+  public static Step of(ShopAction action) {
     return new Step(action, false);
   }
 
@@ -23,11 +23,11 @@ record Step(ShopAction action, boolean isLate) {
     return new Step(action, true);
   }
 
-  boolean isPossible(SmallShop shop) {
+  public boolean isPossible(SmallShop shop) {
     return action.isPossible(shop);
   }
 
-  void run(SmallShop shop) {
+  public void run(SmallShop shop) {
     action.run(shop);
     if (!isLate && action.source == ShopAction.Source.WAREHOUSE) {
       shop.clerk.recordParcels();

@@ -1,5 +1,6 @@
 package io.orderingengine.explorer;
 
+import io.orderingengine.explorer.pairs.Race;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Table;
@@ -10,11 +11,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** A copy of all rows of a small store. */
-record StoredRows(Map<Table<?>, List<?>> tables) {
+public record StoredRows(Map<Table<?>, List<?>> tables) {
   private static final int MAX_ROWS = 1_000;
   private static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
 
-  static StoredRows of(OrderingStore store) {
+  public static StoredRows of(OrderingStore store) {
     return store.atOneMoment(
         queries -> {
           Map<Table<?>, List<?>> tables = new LinkedHashMap<>();
@@ -24,7 +25,7 @@ record StoredRows(Map<Table<?>, List<?>> tables) {
         });
   }
 
-  void insertInto(OrderingStore store) {
+  public void insertInto(OrderingStore store) {
     Changes.Builder changes = Changes.builder();
     tables.forEach((table, rows) -> rows.forEach(row -> insert(table, row, changes)));
     store.commit(changes.build());
@@ -35,7 +36,7 @@ record StoredRows(Map<Table<?>, List<?>> tables) {
   }
 
   /** Describes the rows that were added to the earlier rows, and the rows that were removed. */
-  List<String> changesSince(StoredRows earlier) {
+  public List<String> changesSince(StoredRows earlier) {
     return Stream.concat(
             without(earlier).map(row -> "+" + row), earlier.without(this).map(row -> "-" + row))
         .map(Race::withoutRandomValues)

@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A sequence of actions on a wallet. Each acts on the newest top-up, payment or webhook. */
-record WalletPath(List<WalletAction> actions) {
-  static final List<WalletPath> STARTS =
+public record WalletPath(List<WalletAction> actions) {
+  public static final List<WalletPath> STARTS =
       List.of(
           of(),
           of(PLACE),
@@ -37,7 +37,7 @@ record WalletPath(List<WalletAction> actions) {
     return new WalletPath(Stream.concat(actions.stream(), Stream.of(action)).toList());
   }
 
-  Wallet run(OrderingStore store, UnaryOperator<OrderingEngine> view) {
+  public Wallet run(OrderingStore store, UnaryOperator<OrderingEngine> view) {
     var wallet = new Wallet(store, view, size -> size - 1);
     actions.forEach(wallet::perform);
     return wallet;

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** A card provider whose books count only the money that it has moved. Not thread-safe. */
-final class CardBooks {
+public final class CardBooks {
   private final JdbiShop application;
   private final OrderingEngine engine;
   private final Map<String, Long> refundable = new HashMap<>();
@@ -24,7 +24,7 @@ final class CardBooks {
   private long refunded;
   private long disputed;
 
-  CardBooks(JdbiShop application) {
+  public CardBooks(JdbiShop application) {
     this.application = application;
     engine = application.engine;
     MaintenanceSettings.of(engine.maintenance())
@@ -38,7 +38,7 @@ final class CardBooks {
   }
 
   /** Charges the order's amount due, if any. */
-  OrderId pay(Order order) {
+  public OrderId pay(Order order) {
     if (order.toPay().isPositive()) {
       charged += order.toPay().amount();
       refundable.put("pi_" + order.id(), order.toPay().amount());
@@ -50,7 +50,7 @@ final class CardBooks {
     return order.id();
   }
 
-  Order chargeBack(OrderId order, long amount) {
+  public Order chargeBack(OrderId order, long amount) {
     disputed += amount;
     return engine
         .payments()
@@ -58,7 +58,7 @@ final class CardBooks {
         .orElseThrow();
   }
 
-  Order reinstate(OrderId order, long amount) {
+  public Order reinstate(OrderId order, long amount) {
     disputed -= amount;
     return engine
         .payments()
@@ -67,13 +67,13 @@ final class CardBooks {
   }
 
   /** Sends the pending refunds, and returns the money that the shop has received and kept. */
-  long settle() {
+  public long settle() {
     engine.maintenance().runOnce(MaintenanceTask.REFUNDS).orElseThrow();
     return charged - refunded - disputed;
   }
 
   /** Returns the engine's totals for today, to compare with these books. */
-  Totals reportedToday() {
+  public Totals reportedToday() {
     LocalDate today = LocalDate.ofInstant(application.clock.instant(), ZoneOffset.UTC);
     return engine.reports().totals(today, today, ZoneOffset.UTC).total();
   }

@@ -9,7 +9,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
 /** Runs an action between two commands of a recipe, such as a crash or a concurrent call. */
-final class CommandInterceptor {
+public final class CommandInterceptor {
   private final Runnable action;
   private int remaining;
 
@@ -19,13 +19,13 @@ final class CommandInterceptor {
   }
 
   /** Returns a view of the engine that runs the action once, after that many commands. */
-  static OrderingEngine after(int commands, OrderingEngine engine, Runnable action) {
+  public static OrderingEngine after(int commands, OrderingEngine engine, Runnable action) {
     return (OrderingEngine)
         new CommandInterceptor(commands, action).wrap(OrderingEngine.class, engine);
   }
 
   @SuppressWarnings("DoNotCallSuggester") // throwing is its purpose
-  static void crash() {
+  public static void crash() {
     throw new IllegalStateException("crash");
   }
 

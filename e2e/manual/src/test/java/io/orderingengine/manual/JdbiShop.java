@@ -23,18 +23,18 @@ import org.jdbi.v3.core.statement.StatementContext;
 /**
  * A test application with its own H2 tables. Its engine joins the application's JDBI transactions.
  */
-final class JdbiShop implements AutoCloseable {
+public final class JdbiShop implements AutoCloseable {
   /** A dump of the empty tables, which H2 restores much faster than it runs the migrations. */
   private static final AtomicReference<List<String>> DUMP = new AtomicReference<>();
 
-  final SettableClock clock = SettableClock.at(TestShop.START);
-  final Jdbi jdbi;
-  final OrderingEngine engine;
-  final ShopFixtures fixtures;
+  public final SettableClock clock = SettableClock.at(TestShop.START);
+  public final Jdbi jdbi;
+  public final OrderingEngine engine;
+  public final ShopFixtures fixtures;
 
   private final HikariDataSource database;
 
-  JdbiShop() {
+  public JdbiShop() {
     var config = new HikariConfig();
     config.setJdbcUrl("jdbc:h2:mem:recipes;LOCK_TIMEOUT=20000");
     database = new HikariDataSource(config);
@@ -61,12 +61,12 @@ final class JdbiShop implements AutoCloseable {
   }
 
   /** Executes a statement on the application's tables. */
-  void execute(String sql) {
+  public void execute(String sql) {
     jdbi.useHandle(handle -> handle.execute(sql));
   }
 
   /** Runs {@code action} once, before the first statement that contains {@code sql}. */
-  void before(String sql, Runnable action) {
+  public void before(String sql, Runnable action) {
     var done = new AtomicBoolean();
     jdbi.setSqlLogger(
         new SqlLogger() {
@@ -80,7 +80,7 @@ final class JdbiShop implements AutoCloseable {
   }
 
   /** Starts two tasks simultaneously, and waits for both. */
-  static void runConcurrently(Runnable one, Runnable other) {
+  public static void runConcurrently(Runnable one, Runnable other) {
     var start = new Phaser(2);
     Stream.of(one, other)
         .map(

@@ -1,7 +1,7 @@
 package io.orderingengine.jdbi.contract;
 
 import io.orderingengine.contract.StoreFixture;
-import io.orderingengine.contract.UsersContract;
+import io.orderingengine.contract.users.UsersContract;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;

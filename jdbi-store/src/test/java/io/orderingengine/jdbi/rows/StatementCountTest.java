@@ -22,7 +22,7 @@ import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.RoundTripCounter;
 import io.orderingengine.jdbi.fixture.StatementRecorder;
-import io.orderingengine.jdbi.fixture.TcpProxy;
+import io.orderingengine.jdbi.fixture.network.TcpProxy;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.TaxRates;

@@ -14,6 +14,7 @@ import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.Waits;
+import io.orderingengine.jdbi.joined.TransactionalShopFixture;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.order.OrderId;

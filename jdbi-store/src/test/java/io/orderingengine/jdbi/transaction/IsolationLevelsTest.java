@@ -14,6 +14,7 @@ import io.orderingengine.jdbi.fixture.H2Databases;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
 import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.jdbi.joined.JoinedTransactionRace;
 import io.orderingengine.spi.OrderingStore;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.exception.StoreException;
 import io.orderingengine.jdbi.fixture.MugShopFixture;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Action;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Message;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
+import io.orderingengine.jdbi.fixture.network.PostgreSqlFaultProxy;
+import io.orderingengine.jdbi.fixture.network.PostgreSqlFaultProxy.Action;
+import io.orderingengine.jdbi.fixture.network.PostgreSqlFaultProxy.Message;
 import io.orderingengine.order.Order;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -10,6 +10,7 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.jdbi.fixture.Waits;
+import io.orderingengine.jdbi.joined.TransactionalShopFixture;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Order;
 import io.orderingengine.spi.Table;

@@ -10,7 +10,7 @@ import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.MySqlServer;
 import io.orderingengine.jdbi.fixture.RequiresMySql;
 import io.orderingengine.jdbi.fixture.RoundTripCounter;
-import io.orderingengine.jdbi.fixture.TcpProxy;
+import io.orderingengine.jdbi.fixture.network.TcpProxy;
 import io.orderingengine.user.NewUser;
 import java.net.URI;
 import org.junit.jupiter.api.Tag;

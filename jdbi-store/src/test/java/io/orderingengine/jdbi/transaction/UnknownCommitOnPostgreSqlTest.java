@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.exception.OutcomeUnknownException;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy;
-import io.orderingengine.jdbi.fixture.PostgreSqlFaultProxy.Action;
 import io.orderingengine.jdbi.fixture.PostgreSqlServer;
 import io.orderingengine.jdbi.fixture.ProxiedShopFixture;
+import io.orderingengine.jdbi.fixture.network.PostgreSqlFaultProxy;
+import io.orderingengine.jdbi.fixture.network.PostgreSqlFaultProxy.Action;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;

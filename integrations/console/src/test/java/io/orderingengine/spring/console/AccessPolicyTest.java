@@ -6,6 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.memory.InMemoryStore;
+import io.orderingengine.spring.console.fixture.ConsoleFixture;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.orderingengine.spring.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.orderingengine.spring.console.fixture.Waits;
 import io.orderingengine.spring.console.internal.page.PageContext;
 import io.orderingengine.spring.console.internal.page.PageReadLimiter;
 import io.orderingengine.spring.console.internal.text.Html;

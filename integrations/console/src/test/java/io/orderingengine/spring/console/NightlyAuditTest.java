@@ -7,6 +7,8 @@ import io.orderingengine.exception.StoreUnavailableException;
 import io.orderingengine.memory.InMemoryStore;
 import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.StoreQueries;
+import io.orderingengine.spring.console.fixture.ConsoleFixture;
+import io.orderingengine.spring.console.fixture.Waits;
 import io.orderingengine.spring.console.internal.operations.NightlyAudit;
 import io.orderingengine.testing.SettableClock;
 import java.time.Duration;
