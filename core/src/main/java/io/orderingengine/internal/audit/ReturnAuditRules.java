@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.orderingengine.balance.BalanceEntryType;
-import io.orderingengine.internal.order.mapper.OrderBatches;
+import io.orderingengine.internal.order.OrderBatches;
 import io.orderingengine.order.OrderStatus;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.RefundRow;

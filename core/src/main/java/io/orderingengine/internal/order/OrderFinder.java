@@ -2,7 +2,6 @@ package io.orderingengine.internal.order;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderSelection;

@@ -5,7 +5,6 @@ import io.orderingengine.bulk.BulkShipping;
 import io.orderingengine.internal.engine.command.Command;
 import io.orderingengine.internal.engine.gateway.BulkItem;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;

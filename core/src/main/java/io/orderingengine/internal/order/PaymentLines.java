@@ -4,7 +4,6 @@ import io.orderingengine.internal.engine.command.BatchLookup;
 import io.orderingengine.internal.engine.command.Command;
 import io.orderingengine.internal.engine.gateway.BulkItem;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderSelection;
 import io.orderingengine.internal.order.mapper.Transfers.Spellings;

@@ -1,6 +1,5 @@
 package io.orderingengine.internal.order;
 
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spi.WaitingUnits;

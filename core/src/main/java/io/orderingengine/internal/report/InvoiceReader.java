@@ -1,12 +1,12 @@
 package io.orderingengine.internal.report;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.internal.order.OrderBatches;
 import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.history.OrderHistories;
 import io.orderingengine.internal.order.history.OrderTaxes;
 import io.orderingengine.internal.order.mapper.CorrectionRows;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;
 import io.orderingengine.internal.order.mapper.OrderParts;

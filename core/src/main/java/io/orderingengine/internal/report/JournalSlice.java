@@ -2,9 +2,9 @@ package io.orderingengine.internal.report;
 
 import io.orderingengine.balance.BalanceEntryType;
 import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.internal.order.OrderBatches;
 import io.orderingengine.internal.order.history.MoneyWalk;
 import io.orderingengine.internal.order.history.OrderTaxes;
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.report.JournalLine;
 import io.orderingengine.spi.BalanceHistoryRow;
 import io.orderingengine.spi.Row;

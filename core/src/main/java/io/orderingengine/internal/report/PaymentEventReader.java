@@ -1,9 +1,9 @@
 package io.orderingengine.internal.report;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.internal.order.OrderBatches;
 import io.orderingengine.internal.order.mapper.LedgerConverter;
 import io.orderingengine.internal.order.mapper.LoadedOrder;
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.internal.order.mapper.OrderConverter;
 import io.orderingengine.internal.order.mapper.OrderLoader;
 import io.orderingengine.internal.order.mapper.OrderPart;

@@ -1,7 +1,7 @@
 package io.orderingengine.internal.report;
 
+import io.orderingengine.internal.order.OrderBatches;
 import io.orderingengine.internal.order.history.OrderAccounts;
-import io.orderingengine.internal.order.mapper.OrderBatches;
 import io.orderingengine.spi.RefundRow;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;

@@ -1,4 +1,4 @@
-package io.orderingengine.internal.order.mapper;
+package io.orderingengine.internal.order;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
 import io.orderingengine.spi.RowIds;
