@@ -11,6 +11,7 @@ import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.JournalLine;
+import io.orderingengine.spring.console.ConsoleProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,8 @@ final class MessageTest {
     assertThat(keys).contains("Result.OUT_OF_STOCK");
     for (Locale language : List.of(Locale.ENGLISH, Locale.KOREAN)) {
       assertThat(
-              ResourceBundle.getBundle(getClass().getPackageName() + ".messages", language)
+              ResourceBundle.getBundle(
+                      ConsoleProperties.class.getPackageName() + ".messages", language)
                   .keySet())
           .containsAll(keys);
     }
