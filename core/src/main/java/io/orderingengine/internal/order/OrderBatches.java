@@ -1,6 +1,8 @@
 package io.orderingengine.internal.order;
 
 import io.orderingengine.internal.engine.gateway.QueryGateway;
+import io.orderingengine.order.Checkout;
+import io.orderingengine.spi.Keyset;
 import io.orderingengine.spi.RowIds;
 import io.orderingengine.spi.StoreQueries;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ public final class OrderBatches {
   private static final int MAX_ROWS = 10_000;
 
   /** So few orders fit into memory at any size, and need no query for it. */
-  private static final int FEW = 10;
+  private static final int FEW = Keyset.ORDER_ITEMS / Checkout.MAX_ITEMS;
 
   private OrderBatches() {}
 

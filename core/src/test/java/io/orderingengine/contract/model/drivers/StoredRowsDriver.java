@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Writes the rows of each {@link Call.OnRows} into the engine's store. */
-record StoredRowsDriver(
+public record StoredRowsDriver(
     OrderingEngine engine, OrderingStore store, Clock clock, EntityNumbers numbers) {
 
   String execute(Call.OnRows call) {

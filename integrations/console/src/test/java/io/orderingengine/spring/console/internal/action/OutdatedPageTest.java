@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.orderingengine.memory.InMemoryStore;
-import io.orderingengine.spring.console.ConsoleProperties;
 import io.orderingengine.spring.console.fixture.ConsoleFixture;
 import java.io.File;
 import java.io.IOException;
@@ -38,7 +37,8 @@ final class OutdatedPageTest {
   private final AtomicInteger requests = new AtomicInteger();
 
   private static byte[] file(String name) throws IOException {
-    try (InputStream file = ConsoleProperties.class.getResourceAsStream(name)) {
+    try (InputStream file =
+        OutdatedPageTest.class.getResourceAsStream("/io/orderingengine/spring/console/" + name)) {
       return file.readAllBytes();
     }
   }

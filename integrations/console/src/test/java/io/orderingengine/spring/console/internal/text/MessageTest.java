@@ -11,7 +11,6 @@ import io.orderingengine.order.PaymentStatus;
 import io.orderingengine.order.RepaymentReason;
 import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.report.JournalLine;
-import io.orderingengine.spring.console.ConsoleProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,8 +67,7 @@ final class MessageTest {
     assertThat(keys).contains("Result.OUT_OF_STOCK");
     for (Locale language : List.of(Locale.ENGLISH, Locale.KOREAN)) {
       assertThat(
-              ResourceBundle.getBundle(
-                      ConsoleProperties.class.getPackageName() + ".messages", language)
+              ResourceBundle.getBundle("io.orderingengine.spring.console.messages", language)
                   .keySet())
           .containsAll(keys);
     }
