@@ -3,6 +3,7 @@ package io.orderingengine.benchmarks.chores;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.bulk.BulkCommand;
 import io.orderingengine.bulk.BulkCommands;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.order.Checkout;
 import io.orderingengine.order.CheckoutItem;
 import io.orderingengine.order.NewShipment;
@@ -92,7 +93,11 @@ public class WideOrdersBenchmark {
 
     step("orders to ship", () -> Page.stream(all, this::toShip).count() == orders);
     step("overview", () -> console.get("").contains("<main"));
-    step("bulk cancellation", () -> console.get("act?do=cancel-orders&hours=24").contains("<form"));
+    ProductOptionId option =
+        engine.orders().find(ids.get(0)).orElseThrow().items().get(0).optionId();
+    step(
+        "review of a bulk cancellation",
+        () -> console.get("act?do=cancel-orders&option=" + option).contains("name=\"orders\""));
     step("shipping", () -> inBulk((bulk, id) -> bulk.ship(id, NewShipment.ofRest(), "" + id)));
     step(
         "open invoices",

@@ -169,7 +169,7 @@ final class BulkPageTest {
         Stream.generate(() -> new Parcel(engine.orders().checkout(cart).orElseThrow().id(), "1Z1"))
             .limit(2)
             .toList();
-    engine.orders().hold(file.get(1).orderId(), "too late").orElseThrow();
+    engine.orders().hold(file.get(1).orderId(), "too-late").orElseThrow();
 
     recordParcels(file);
     recordParcels(file);
