@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Splits many orders into batches, which are bounded by their rows as well as by their number. */
 public final class OrderBatches {
 
-  /** Only a batch with a single order can be larger. */
+  /** A single order, or a call with {@link #FEW} orders, can have more rows. */
   private static final int MAX_ROWS = 10_000;
 
   /** So few orders fit into memory at any size, and need no query for it. */
