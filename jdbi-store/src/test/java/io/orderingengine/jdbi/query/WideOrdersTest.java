@@ -37,7 +37,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-/** Tests that no query loads many orders with the most items that a cart allows. */
+/**
+ * Tests that no query loads many orders with the most items that a cart allows. Each test has new
+ * tables. If PostgreSQL has analyzed a reused table while it was empty, it compares each row with
+ * each update.
+ */
 @Tag("everything")
 class WideOrdersTest {
 
@@ -48,8 +52,8 @@ class WideOrdersTest {
 
   @OnEachDatabase
   void pagesEndEarlyAndSkipNoOrder(DatabaseKind kind) {
-    try (TestDatabase database = kind.take();
-        OrderingEngine engine = watched(database.open())) {
+    try (var tables = new TestDatabase.Supply(kind.dataSource());
+        OrderingEngine engine = watched(tables.take().open())) {
       List<OrderId> orders = sell(engine);
       engine.orders().pay(orders.get(3)).orElseThrow();
 
@@ -65,8 +69,8 @@ class WideOrdersTest {
 
   @OnEachDatabase(POSTGRESQL)
   void choresLoadBoundedBatches(DatabaseKind kind) {
-    try (TestDatabase database = kind.take();
-        OrderingEngine engine = watched(database.open())) {
+    try (var tables = new TestDatabase.Supply(kind.dataSource());
+        OrderingEngine engine = watched(tables.take().open())) {
       List<OrderId> orders = sell(engine);
       Reports reports = engine.reports();
       ZoneId zone = ZoneOffset.UTC;
