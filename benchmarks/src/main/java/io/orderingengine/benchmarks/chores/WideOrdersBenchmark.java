@@ -1,5 +1,6 @@
 package io.orderingengine.benchmarks.chores;
 
+import io.orderingengine.MaintenanceTask;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.bulk.BulkCommand;
 import io.orderingengine.bulk.BulkCommands;
@@ -13,12 +14,15 @@ import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.TaxRates;
 import io.orderingengine.report.Reports;
 import io.orderingengine.support.Truncate;
+import io.orderingengine.testing.SettableClock;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -51,6 +56,9 @@ import org.openjdk.jmh.annotations.Warmup;
 @SuppressWarnings("NullAway.Init") // JMH calls open() first
 public class WideOrdersBenchmark {
 
+  /** More unpaid orders than the expiry reads at once. */
+  private static final int ABANDONED = 110;
+
   @Param("500")
   public int orders;
 
@@ -59,13 +67,14 @@ public class WideOrdersBenchmark {
 
   private final List<OrderId> ids = new ArrayList<>();
   private final List<String> failed = new ArrayList<>();
+  private final SettableClock clock = SettableClock.at(Instant.now());
   private ChoreShop shop;
   private OrderingEngine engine;
   private UserId customer;
 
   @Setup
   public void open() throws IOException, SQLException {
-    shop = ChoreShop.open(store);
+    shop = ChoreShop.open(store, clock);
     engine = shop.engine();
     customer = shop.addCustomer("Ada");
     Checkout cart =
@@ -79,6 +88,10 @@ public class WideOrdersBenchmark {
       ids.add(engine.orders().place(cart).orElseThrow().id());
       engine.orders().acceptUnpaid(ids.get(i)).orElseThrow();
     }
+    for (int i = 0; i < ABANDONED; i++) {
+      engine.orders().place(cart.payWithin(Duration.ofMinutes(1))).orElseThrow();
+    }
+    clock.advance(Duration.ofMinutes(2));
     shop.analyze();
   }
 
@@ -91,6 +104,7 @@ public class WideOrdersBenchmark {
     LocalDate first = last.minusDays(2);
     PageRequest all = PageRequest.oldestFirst(PageRequest.MAX_SIZE);
 
+    step("expiry", () -> expire() == ABANDONED);
     step("orders to ship", () -> Page.stream(all, this::toShip).count() == orders);
     step("overview", () -> console.get("").contains("<main"));
     ProductOptionId option =
@@ -114,6 +128,13 @@ public class WideOrdersBenchmark {
     if (!failed.isEmpty()) {
       throw new IllegalStateException("these steps have failed: " + failed);
     }
+  }
+
+  private long expire() {
+    return Stream.generate(() -> engine.maintenance().runOnce(MaintenanceTask.EXPIRY))
+        .mapToLong(run -> run.orElseThrow().expiredOrders())
+        .takeWhile(expired -> expired > 0)
+        .sum();
   }
 
   private Page<Order> toShip(PageRequest request) {

@@ -5,6 +5,7 @@ import static io.orderingengine.jdbi.fixture.DatabaseKind.MYSQL;
 import static io.orderingengine.jdbi.fixture.DatabaseKind.POSTGRESQL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orderingengine.catalog.NewProductOption;
 import io.orderingengine.catalog.ProductOptionId;
@@ -15,7 +16,9 @@ import io.orderingengine.exception.HostTransactionLostException;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.OnEachDatabase;
 import io.orderingengine.order.Checkout;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
+import io.orderingengine.order.Orders;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -25,6 +28,7 @@ import io.orderingengine.value.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Tests bulk jobs in a transaction whose snapshot is older than another process's changes. */
@@ -99,6 +103,38 @@ class JoinedBulkTest {
 
       assertThat(results).containsExactly("ok", "ORDER_NOT_FOUND", "retry");
     }
+  }
+
+  @OnEachDatabase({MARIADB, MYSQL})
+  void parcelsOfOrdersThatOthersHaveChangedShipOnlyInANewTransaction(DatabaseKind kind) {
+    try (var shop = new TransactionalShopFixture(kind)) {
+      Checkout cart = Checkout.by(shop.user(900)).item(shop.option(9).id(), 1);
+      Orders other = shop.otherProcess.orders();
+      List<OrderId> orders =
+          Stream.generate(() -> other.checkout(cart).orElseThrow().id()).limit(4).toList();
+      other.hold(orders.get(0), "review").orElseThrow();
+
+      Runnable changes =
+          () -> {
+            other.releaseHold(orders.get(0), "review").orElseThrow();
+            other.hold(orders.get(1), "review").orElseThrow();
+            other.ship(orders.get(2)).orElseThrow();
+          };
+
+      assertThatThrownBy(() -> shop.after(changes, () -> shipIfReady(shop, orders)))
+          .isInstanceOf(HostTransactionLostException.class);
+      assertThat(results).isEmpty();
+      shop.inTransaction(() -> shipIfReady(shop, orders));
+
+      assertThat(results).containsExactly("ok", "ORDER_ON_HOLD", "NOT_SHIPPABLE", "ok");
+      assertThat(shop.otherProcess.audit().drifts()).isEmpty();
+    }
+  }
+
+  private List<String> shipIfReady(TransactionalShopFixture shop, List<OrderId> orders) {
+    shop.engine.inBulk(
+        orders, (bulk, id) -> bulk.ship(id, NewShipment.ofRest().ifReady(), "" + id), this::note);
+    return results;
   }
 
   @OnEachDatabase({MARIADB, MYSQL})

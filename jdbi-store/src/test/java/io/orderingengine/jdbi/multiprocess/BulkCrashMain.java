@@ -3,10 +3,12 @@ package io.orderingengine.jdbi.multiprocess;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.NewProductOption;
+import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.catalog.StockLine;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.TestDatabase;
+import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.ForwardingStore;
@@ -44,7 +46,10 @@ final class BulkCrashMain {
     }
   }
 
-  /** Adds products, counts 7 units of each, and pays each order with two transfers of 50. */
+  /**
+   * Adds products, counts 7 units of each, pays each order with two transfers of 50, and ships it
+   * in two parcels.
+   */
   private static void runChores(OrderingEngine engine, Instant countedAt, List<OrderId> orders) {
     List<String> skus = IntStream.range(0, ITEMS).mapToObj(i -> "SKU-" + i).toList();
     engine.inBulk(
@@ -62,6 +67,13 @@ final class BulkCrashMain {
     engine.inBulk(
         IntStream.range(0, 2 * orders.size()).boxed().toList(),
         (bulk, line) -> bulk.recordTransfer(orders.get(line / 2), "line-" + line, Money.of(50)),
+        (line, outcome) -> outcome.orElseThrow());
+    ProductOptionId mug =
+        engine.orders().find(orders.get(0)).orElseThrow().items().get(0).optionId();
+    engine.inBulk(
+        IntStream.range(0, 2 * orders.size()).boxed().toList(),
+        (bulk, line) ->
+            bulk.ship(orders.get(line / 2), NewShipment.of(mug, 1).ifReady(), "parcel-" + line),
         (line, outcome) -> outcome.orElseThrow());
   }
 }

@@ -38,7 +38,7 @@ class BulkCrashTest {
       try (var engine = OrderingEngine.builder().manualMaintenance().store(store).build()) {
         var shop = ShopFixtures.over(engine);
         Checkout cart =
-            Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 100, 9).id(), 1);
+            Checkout.by(shop.user("Ada", 0).id()).item(shop.product("Mug", 50, 10).id(), 2);
         String countedAt =
             Instant.now().plusSeconds(240).toString(); // after the products are added
         List<String> arguments = new ArrayList<>(List.of(kind.url(), prefix, countedAt));
@@ -52,7 +52,7 @@ class BulkCrashTest {
           exits.add(child.redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor());
         } while (exits.get(exits.size() - 1) == BulkCrashMain.HALTED && exits.size() < 20);
 
-        assertThat(exits).as("two commits for each of the three jobs").hasSize(7).endsWith(0);
+        assertThat(exits).as("two commits for each of the four jobs").hasSize(9).endsWith(0);
         assertThat(store.queries().chunk(Table.PRODUCT_OPTIONS, 0, 10_000))
             .filteredOn(option -> option.externalId() != null)
             .hasSize(BulkCrashMain.ITEMS)
@@ -64,6 +64,7 @@ class BulkCrashTest {
         assertThat(store.queries().chunk(Table.ORDERS, 0, 10_000))
             .map(OrderRow::status)
             .containsOnly(OrderStatus.PAID);
+        assertThat(store.queries().chunk(Table.SHIPMENT_ITEMS, 0, 10_000)).hasSize(2 * ORDERS);
         assertThat(engine.audit().drifts()).isEmpty();
       }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductQuery;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
@@ -25,7 +26,7 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
-/** Tests that H2 starts at a derived table, which it would otherwise compute again for each row. */
+/** Tests that H2 computes no derived table and no count again for each row. */
 @Tag("everything")
 class H2PlansTest {
 
@@ -51,7 +52,9 @@ class H2PlansTest {
     Schema.in(database).migrate();
     try (Connection connection = database.getConnection();
         Statement statement = connection.createStatement();
-        var recorder = new StatementRecorder(database.getConnection(), explaining(connection));
+        var recorder =
+            new StatementRecorder(
+                database.getConnection(), explaining(connection, "FROM (SELECT DISTINCT"));
         var engine =
             OrderingEngine.builder()
                 .manualMaintenance()
@@ -69,12 +72,32 @@ class H2PlansTest {
     }
   }
 
-  private StatementRecorder.Listener explaining(Connection connection) {
+  @OnEachDatabase(H2)
+  void searchForTheNewestProductsCountsInNoSubquery(DatabaseKind kind) throws SQLException {
+    DataSource database = kind.newDatabase();
+    Schema.in(database).migrate();
+    try (Connection connection = database.getConnection();
+        var recorder =
+            new StatementRecorder(database.getConnection(), explaining(connection, "COUNT(*)"));
+        var engine =
+            OrderingEngine.builder()
+                .manualMaintenance()
+                .store(JdbiStore.of(recorder.dataSource()).sameForAllThreads(true).build())
+                .build()) {
+      ShopFixtures.over(engine).product("Mug", 1, 1);
+      plans.clear();
+
+      assertThat(engine.catalog().search(ProductQuery.all()).total()).isOne();
+      assertThat(plans).isNotEmpty().noneMatch(plan -> plan.matches("(?s).*\\(SELECT\\s+COUNT.*"));
+    }
+  }
+
+  private StatementRecorder.Listener explaining(Connection connection, String part) {
     return new StatementRecorder.Listener() {
       @Override
       public void seen(String sql, List<StatementRecorder.RecordedParameter> arguments)
           throws SQLException {
-        if (sql.contains("FROM (SELECT DISTINCT")) {
+        if (sql.contains(part)) {
           try (PreparedStatement explain = connection.prepareStatement("EXPLAIN " + sql)) {
             arguments.forEach(argument -> argument.set(explain));
             try (ResultSet plan = explain.executeQuery()) {

@@ -39,7 +39,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
-/** Customers order and pay, staff hold their orders, and two warehouses poll, all at once. */
+/**
+ * Customers order and pay, staff hold their orders, and two warehouses poll, all at once. One of
+ * them ships in bulk.
+ */
 final class HoldsScenario {
   private static final String REVIEW = "review";
 
@@ -122,24 +125,50 @@ final class HoldsScenario {
 
   /** Each attempt has a new key, so that only the order's state prevents a second parcel. */
   private void poll() {
-    for (Order order : orders.readyToShip(ofVase, PageRequest.oldestFirst(100)).items()) {
-      NewShipment parcel = NewShipment.of(vase, 1).ifReady();
-      call(() -> orders.ship(order.id(), parcel, UUID.randomUUID().toString()))
-          .rejection()
-          .map(Rejection::code)
-          .ifPresent(code -> assertThat(code).isIn("ORDER_ON_HOLD", "NOT_SHIPPABLE"));
+    for (Order order : ready()) {
+      assertShippedOrOvertaken(
+          call(() -> orders.ship(order.id(), parcel(), UUID.randomUUID().toString())));
     }
+  }
+
+  private void pollInBulk() {
+    List<Order> ready = ready();
+    transaction.accept(
+        () ->
+            engine.inBulk(
+                ready,
+                (bulk, order) -> bulk.ship(order.id(), parcel(), UUID.randomUUID().toString()),
+                (order, outcome) -> assertShippedOrOvertaken(outcome)));
+  }
+
+  private List<Order> ready() {
+    return orders.readyToShip(ofVase, PageRequest.oldestFirst(100)).items();
+  }
+
+  private NewShipment parcel() {
+    return NewShipment.of(vase, 1).ifReady();
+  }
+
+  private static void assertShippedOrOvertaken(Outcome<?> outcome) {
+    outcome
+        .rejection()
+        .map(Rejection::code)
+        .ifPresent(code -> assertThat(code).isIn("ORDER_ON_HOLD", "NOT_SHIPPABLE"));
   }
 
   private void whilePolling(Stream<Runnable> work) {
     var isDone = new AtomicBoolean();
-    Runnable warehouse =
-        () -> {
-          while (!isDone.get()) {
-            poll();
-          }
-        };
-    CompletableFuture<Void> polls = start(() -> atOnce(List.of(warehouse, warehouse)));
+    List<Runnable> warehouses =
+        Stream.<Runnable>of(this::poll, this::pollInBulk)
+            .<Runnable>map(
+                poll ->
+                    () -> {
+                      while (!isDone.get()) {
+                        poll.run();
+                      }
+                    })
+            .toList();
+    CompletableFuture<Void> polls = start(() -> atOnce(warehouses));
     try {
       atOnce(work.toList());
     } finally {

@@ -77,6 +77,26 @@ final class OrderListPageTest {
     assertThat(listed("orders?product=" + shirt.id())).isEqualTo(newestFirst);
   }
 
+  @Test
+  void noOrderIsSkippedWhenThePageOfOneOptionEndsEarly() throws Exception {
+    NewProduct sizes =
+        NewProduct.of("Acme", "Shirt").option("S", Money.of(1), 99).option("M", Money.of(1), 99);
+    Product shirt = shop.engine.catalog().add(sizes).orElseThrow();
+    Checkout narrow = Checkout.by(ada).item(shirt.option("M").id(), 1);
+    Checkout wide = Checkout.by(ada).item(shirt.option("S").id(), 1);
+    for (int i = 1; i < Checkout.MAX_ITEMS; i++) {
+      wide = wide.item(shop.mug(1), 1);
+    }
+
+    List<OrderId> newestFirst = new ArrayList<>();
+    for (int i = 0; i < 23; i++) {
+      newestFirst.add(0, buy(narrow).id());
+      newestFirst.add(0, buy(wide).id());
+    }
+
+    assertThat(listed("orders?product=" + shirt.id())).isEqualTo(newestFirst);
+  }
+
   /** Returns the value that the browser submits for an entry of a drop-down list. */
   private static String valueOf(String entry, String page) {
     Matcher option = Pattern.compile("<option value=\"([^\"]*)\"[^>]*>" + entry).matcher(page);
