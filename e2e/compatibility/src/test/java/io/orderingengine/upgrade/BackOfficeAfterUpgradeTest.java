@@ -13,8 +13,6 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.contract.support.SalesInvariants;
 import io.orderingengine.contract.support.TestReads;
-import io.orderingengine.coupon.CouponId;
-import io.orderingengine.coupon.NewCoupon;
 import io.orderingengine.jdbi.JdbiStore;
 import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.SqlDump;
@@ -42,7 +40,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 
@@ -54,18 +51,7 @@ class BackOfficeAfterUpgradeTest {
 
   @OnEachDatabase({H2, POSTGRESQL, MARIADB, MYSQL})
   void ordersThatVersion15PlacesOrRepricesHaveTheirItemsTax(DatabaseKind kind) {
-    DataSource database = kind.newDatabase();
-    Release.VERSION_15.run(Sell.class, database);
-
-    try (OrderingEngine engine = Shop.open(database)) {
-      CouponId half = engine.coupons().create(NewCoupon.percent(50, 1)).orElseThrow().id();
-      engine.orders().place(Shop.cart(engine).claimCoupon(half).externalId("coupon")).orElseThrow();
-      OrderId invoice =
-          engine.orders().place(Shop.cart(engine).externalId("invoice")).orElseThrow().id();
-      engine.orders().acceptOnTerms(invoice, 30).orElseThrow();
-      Release.VERSION_15.run(Sell.class, database);
-      Release.VERSION_15.run(FinishOrders.class, database);
-
+    try (OrderingEngine engine = Shop.open(StoredShop.load("v15/item-tax", kind))) {
       ProductSales sales = engine.reports().salesByProduct(DAY, DAY, UTC);
       assertThat(sales.options().values())
           .containsExactly(sold(3, 3_210, 210), sold(6, 3_000, 600));
@@ -134,13 +120,14 @@ class BackOfficeAfterUpgradeTest {
     return new SalesFigures(units, 0, Money.of(amount), Money.ZERO, Money.ZERO, Money.of(tax));
   }
 
-  /** The calls that both releases make. */
+  /** The shop of the stored dumps. */
   static final class Shop {
     private Shop() {}
 
     static OrderingEngine open(DataSource database) {
       Schema.in(database).migrate();
-      return AnyRelease.builder()
+      return OrderingEngine.builder()
+          .manualMaintenance()
           .store(JdbiStore.of(database).build())
           .clock(Clock.fixed(Instant.parse("2026-03-01T10:00:00Z"), UTC))
           .build();
@@ -160,32 +147,6 @@ class BackOfficeAfterUpgradeTest {
     private static ProductOptionId option(OrderingEngine engine, String name, long price) {
       NewProduct product = NewProduct.named(name, Money.of(price), 99);
       return engine.catalog().add(product, name).orElseThrow().onlyOption().id();
-    }
-  }
-
-  /** Sells one cart from the balance. */
-  public static final class Sell implements Function<DataSource, List<String>> {
-    @Override
-    public List<String> apply(DataSource database) {
-      try (OrderingEngine engine = Shop.open(database)) {
-        engine.orders().checkout(Shop.cart(engine)).orElseThrow();
-        return List.of();
-      }
-    }
-  }
-
-  /** Pays one order without its coupon, and ships another unpaid. */
-  public static final class FinishOrders implements Function<DataSource, List<String>> {
-    @Override
-    public List<String> apply(DataSource database) {
-      try (OrderingEngine engine = Shop.open(database)) {
-        Orders orders = engine.orders();
-        OrderId repriced = orders.findByExternalId("coupon").orElseThrow().id();
-        orders.removeCoupon(repriced).orElseThrow();
-        orders.pay(repriced).orElseThrow();
-        orders.ship(orders.findByExternalId("invoice").orElseThrow().id()).orElseThrow();
-        return List.of();
-      }
     }
   }
 }

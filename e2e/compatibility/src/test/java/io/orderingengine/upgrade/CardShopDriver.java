@@ -1,7 +1,6 @@
 package io.orderingengine.upgrade;
 
 import java.util.List;
-import javax.sql.DataSource;
 
 /**
  * Drives a shop that sells mugs paid by card. The interface uses no engine types, so that a test
@@ -10,17 +9,11 @@ import javax.sql.DataSource;
 public interface CardShopDriver extends AutoCloseable {
   long PRICE = 1_000;
 
-  /** Imports the tables of an existing shop. */
-  void importFrom(DataSource oldShop);
-
   /** Places an order for one mug, and returns the order's id. */
   long place();
 
   /** Buys one mug from the balance, and returns the id of the order. */
   long checkout(String key);
-
-  /** Records a payment with {@code confirmPayment}, which only earlier releases have. */
-  void confirm(FakeCardProvider.Webhook payment);
 
   void report(FakeCardProvider.Webhook webhook);
 
@@ -29,12 +22,6 @@ public interface CardShopDriver extends AutoCloseable {
   void cancel(long order);
 
   void ship(long order);
-
-  /** Voids an order's newest shipment; needs version 7 or later. */
-  void voidLastShipment(long order);
-
-  /** Refunds one unit of an order, and restocks it. */
-  void refundUnit(long order, long option);
 
   /** Runs the refund job once. */
   void sendRefunds(FakeCardProvider provider);
@@ -54,13 +41,6 @@ public interface CardShopDriver extends AutoCloseable {
   @Override
   void close();
 
-  /** Returns the entries of an order's history as text. Needs schema version 7. */
+  /** Returns the entries of an order's history as text. */
   List<String> history(long order);
-
-  /**
-   * Replaces an order's only unit with a manual refund, a top-up and a new order. Needs version 8.
-   */
-  default void exchangeThroughBalance(long order, long replacement) {
-    throw new UnsupportedOperationException("needs the Payments API");
-  }
 }

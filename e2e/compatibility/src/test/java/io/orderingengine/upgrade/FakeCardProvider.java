@@ -43,6 +43,18 @@ public final class FakeCardProvider {
     return webhook;
   }
 
+  /**
+   * Restores an event of a stored shop. Its type is {@code SENT} if the shop has requested the
+   * refund.
+   */
+  void restore(String type, long order, String id, long amount) {
+    if (type.equals("SENT")) {
+      sent.add(addEvent(Type.REFUNDED, order, id, amount));
+    } else {
+      addEvent(Type.valueOf(type), order, id, amount);
+    }
+  }
+
   Webhook charge(long order, long amount) {
     return addEvent(Type.RECEIVED, order, paymentOf(order), amount);
   }

@@ -33,7 +33,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that a call that an earlier release accepted can be retried with its idempotency key after
@@ -43,13 +43,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 class KeysAfterUpgradeTest {
   /** Versions 4 to 6 lack {@link Outcome#wasReplayed()}. */
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"VERSION_4", "VERSION_5", "VERSION_6"})
-  void callsOfEarlierReleaseAreReplayed(Release release) {
+  @ValueSource(strings = {"v7", "v8-early", "v8", "v9", "v10", "v11", "v12", "v13", "v14", "v15"})
+  void callsOfEarlierReleaseAreReplayed(String release) {
+    DataSource database = StoredShop.load(release + "/keys");
+
+    assertThat(new KeyedCalls().apply(database)).as("calls executed again").isEmpty();
+  }
+
+  @Test
+  void callsOfPreviousReleaseAreReplayed() {
     DataSource database = DatabaseKind.H2.newDatabase();
-    assertThat(release.run(KeyedCalls.class, database))
-        .as("calls that the earlier release executed")
+    assertThat(Release.PREVIOUS.run(KeyedCalls.class, database))
+        .as("calls that the previous release executed")
         .isNotEmpty();
 
     assertThat(new KeyedCalls().apply(database)).as("calls executed again").isEmpty();
@@ -71,9 +76,7 @@ class KeysAfterUpgradeTest {
 
   @Test
   void shipmentThatAlreadyLeftIsReplayed() {
-    DataSource database = DatabaseKind.H2.newDatabase();
-
-    assertThat(Release.VERSION_8.run(LateShipment.class, database)).contains("ship rest");
+    DataSource database = StoredShop.load("v8/late-shipment");
 
     assertThat(new LateShipment().apply(database)).as("calls executed again").isEmpty();
   }
@@ -96,7 +99,10 @@ class KeysAfterUpgradeTest {
     public List<String> apply(DataSource database) {
       Schema.in(database).migrate();
       try (OrderingEngine engine =
-          AnyRelease.builder().store(JdbiStore.of(database).build()).build()) {
+          AnyRelease.builder()
+              .clock(StoredShop.EVENING)
+              .store(JdbiStore.of(database).build())
+              .build()) {
         UserId ada = register(engine);
         ProductOptionId mug = addProduct(engine.catalog());
         Checkout cart = Checkout.by(ada).item(mug, 4);

@@ -18,7 +18,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs seeded random sequences of calls on orders that two versions change, and compares the
@@ -32,15 +32,12 @@ class MixedVersionsTest {
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
   private final FakeCardProvider provider = new FakeCardProvider();
 
-  private final DataSource database = DatabaseKind.H2.newDatabase();
-
   /** The running shops, by name. Each call goes to one of them at random. */
   private final Map<String, CardShopDriver> shops = new TreeMap<>();
 
-  private boolean reinstatesInPart = true;
-
   @Test
   void previousReleaseSharesOrdersWithThisVersion() {
+    DataSource database = DatabaseKind.H2.newDatabase();
     try (CardShopDriver older = Release.PREVIOUS.start(database, clock);
         CardShopDriver newer = new PaymentsApiShopDriver(database, clock)) {
       shops.putAll(Map.of("older", older, "newer", newer));
@@ -49,24 +46,49 @@ class MixedVersionsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"VERSION_4", "PREVIOUS"})
-  void thisVersionFinishesOrdersOfStoppedRelease(Release release) {
-    List<History> histories;
-    reinstatesInPart = release != Release.VERSION_5;
-    try (CardShopDriver older = release.start(database, clock)) {
-      shops.put("older", older);
-      histories = begin();
-    }
-    shops.clear();
-    reinstatesInPart = true;
+  @ValueSource(
+      strings = {
+        "v5",
+        "v6",
+        "v7",
+        "v8-early",
+        "v8",
+        "v9",
+        "v10",
+        "v11",
+        "v12",
+        "v13",
+        "v14",
+        "v15"
+      })
+  void thisVersionFinishesOrdersOfStoppedRelease(String release) {
+    DataSource database = StoredShop.load(release + "/card-orders");
+    List<History> histories = restore(StoredShop.text(release + "/card-orders.txt"));
+    clock.advance(Duration.ofHours((long) STEPS * histories.size())); // past the stored times
 
     try (CardShopDriver newer = new PaymentsApiShopDriver(database, clock)) {
       shops.put("newer", newer);
       assertThat(newer.drifts()).as("audit after the upgrade").isEmpty();
       finish(histories);
     }
+  }
+
+  /** Restores the provider's records, and what the shop is entitled to for each order. */
+  private List<History> restore(String records) {
+    Map<Long, Long> entitled = new TreeMap<>();
+    for (String[] fields : records.lines().map(line -> line.split(" ", -1)).toList()) {
+      long order = Long.parseLong(fields[1]);
+      long amount = Long.parseLong(fields[3]);
+      if (fields[0].equals("ENTITLED")) {
+        entitled.put(order, amount);
+      } else {
+        provider.restore(fields[0], order, fields[2], amount);
+      }
+    }
+    assertThat(entitled).isNotEmpty();
+    return entitled.entrySet().stream()
+        .map(each -> new History(each.getKey(), each.getValue()))
+        .toList();
   }
 
   private List<History> begin() {
@@ -86,7 +108,7 @@ class MixedVersionsTest {
   private final class History {
     private final Random random;
     private final List<String> calls = new ArrayList<>();
-    private final List<Webhook> failed = new ArrayList<>();
+    private final List<String> failed = new ArrayList<>();
     private final long order;
     private long entitled = PRICE;
     private Webhook chargeback;
@@ -96,6 +118,22 @@ class MixedVersionsTest {
       calls.add("seed " + seed);
       order = randomShop("place").place();
       report(provider.charge(order, PRICE));
+    }
+
+    /** Continues a stored order, whose id is the seed. */
+    History(long order, long entitled) {
+      this.order = order;
+      this.entitled = entitled;
+      random = new Random(order);
+      calls.add("stored order " + order);
+      for (Webhook event : provider.list(FakeCardProvider.paymentOf(order))) {
+        switch (event.type()) {
+          case REVERSED -> chargeback = event;
+          case REINSTATED -> chargeback = null;
+          case REFUND_FAILED -> failed.add(event.id());
+          case RECEIVED, REFUNDED -> {}
+        }
+      }
     }
 
     private CardShopDriver randomShop(String call) {
@@ -180,8 +218,8 @@ class MixedVersionsTest {
 
     private void failRefund() {
       for (Webhook refund : provider.sent(order)) {
-        if (!failed.contains(refund)) {
-          failed.add(refund);
+        if (!failed.contains(refund.id())) {
+          failed.add(refund.id());
           report(provider.fail(refund));
           return;
         }
@@ -191,13 +229,13 @@ class MixedVersionsTest {
     /**
      * Creates a chargeback, or reinstates the payment if a chargeback is open. The chargeback's
      * amount (455) differs from the amount of every refund, because version 5 matches payment
-     * events by amount. Version 5 gets no partial reinstatements, which it does not support.
+     * events by amount.
      */
     private void dispute() {
       if (chargeback == null) {
         chargeback = provider.chargeBack(order, 455);
         report(chargeback);
-      } else if (random.nextBoolean() || !reinstatesInPart) {
+      } else if (random.nextBoolean()) {
         report(provider.reinstate(chargeback, chargeback.amount()));
         chargeback = null;
       } else {

@@ -27,25 +27,14 @@ class RefundsAfterUpgradeTest {
   private final Clock clock = SettableClock.at(SampleShopData.OPENED);
 
   /**
-   * Returns an order of 1,000 with the given pending refund, and a chargeback of 400. Version 5
-   * leaves the refund pending, although the chargeback has returned the money.
+   * Version 5 has left the earlier refund pending, although a chargeback of 400 has returned the
+   * money.
    */
-  private long chargedBackByVersion5(DataSource database, long pending) {
-    var provider = new FakeCardProvider();
-    try (CardShopDriver shop = Release.VERSION_5.start(database, clock)) {
-      long order = shop.place();
-      shop.report(provider.charge(order, CardShopDriver.PRICE));
-      shop.refund(order, pending);
-      shop.report(provider.chargeBack(order, 400));
-      return order;
-    }
-  }
-
   @ParameterizedTest
   @CsvSource({"100, 200, 0", "300, 100, 100", "500, 0, 300"})
   void chargebackCoversTheEarlierRefundFirst(long earlier, long alreadyReturned, long pending) {
-    DataSource database = DatabaseKind.H2.newDatabase();
-    long order = chargedBackByVersion5(database, earlier);
+    DataSource database = StoredShop.load("v5/chargeback-after-" + earlier);
+    long order = StoredShop.orders(database).get(0);
     try (var shop = new PaymentsApiShopDriver(database, clock)) {
       Refund refund =
           RenamedCalls.refundGoodwill(
@@ -60,16 +49,11 @@ class RefundsAfterUpgradeTest {
 
   @Test
   void recordingAnUntypedRefundAgainClearsTheAmountDue() {
-    DataSource database = DatabaseKind.H2.newDatabase();
+    DataSource database = StoredShop.load("v5/untyped-refund");
+    long order = StoredShop.orders(database).get(0);
     var provider = new FakeCardProvider();
-    long order;
-    try (CardShopDriver older = Release.VERSION_5.start(database, clock)) {
-      order = older.place();
-      older.report(provider.charge(order, CardShopDriver.PRICE));
-      older.refund(order, 200);
-      older.sendRefunds(provider);
-      older.report(provider.sent(order).get(0));
-    }
+    provider.charge(order, CardShopDriver.PRICE);
+    provider.refund(order, 200, "sent by version 5");
 
     try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
       shop.report(provider.refundManually(order, 300));
@@ -84,19 +68,14 @@ class RefundsAfterUpgradeTest {
   /** Version 5 stored a partial reinstatement of a chargeback as a full one. */
   @Test
   void recordingAPartialReinstatementAgainRestoresTheAmountDue() {
-    DataSource database = DatabaseKind.H2.newDatabase();
+    DataSource database = StoredShop.load("v5/partial-reinstatement");
+    long order = StoredShop.orders(database).get(0);
     var provider = new FakeCardProvider();
-    FakeCardProvider.Webhook reinstatement;
-    try (CardShopDriver older = Release.VERSION_5.start(database, clock)) {
-      FakeCardProvider.Webhook payment = provider.charge(older.place(), CardShopDriver.PRICE);
-      FakeCardProvider.Webhook chargeback =
-          provider.chargeBack(payment.order(), CardShopDriver.PRICE);
-      reinstatement = provider.reinstate(chargeback, 300);
-      List.of(payment, chargeback, reinstatement).forEach(older::report);
-    }
+    provider.charge(order, CardShopDriver.PRICE);
+    FakeCardProvider.Webhook reinstatement =
+        provider.reinstate(provider.chargeBack(order, CardShopDriver.PRICE), 300);
 
     try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
-      long order = reinstatement.order();
       assertThat(shop.toPay(order)).isZero();
 
       shop.report(reinstatement);
@@ -135,9 +114,8 @@ class RefundsAfterUpgradeTest {
       value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL},
       soakOnly = {DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB})
   void documentedUpdateCapsWhatVersion8Stored(DatabaseKind kind) throws IOException {
-    DataSource database = kind.newDatabase();
-    long order = chargedBackByVersion5(database, 100);
-    Release.EARLY_VERSION_8.run(database, clock, older -> older.refund(order, 200));
+    DataSource database = StoredShop.load("v8-early/already-returned", kind);
+    long order = StoredShop.orders(database).get(0);
 
     try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
       assertThat(shop.drifts()).singleElement().asString().contains("already returned amount");

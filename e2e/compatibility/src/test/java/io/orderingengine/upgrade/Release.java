@@ -2,7 +2,6 @@ package io.orderingengine.upgrade;
 
 import java.time.Clock;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Jdbi;
@@ -10,22 +9,11 @@ import org.jdbi.v3.core.statement.StatementException;
 
 /**
  * An earlier release whose jars are checked in. Only {@link #PREVIOUS} runs beside this version.
- * The others write the rows that a test then reads.
+ * The others write the seeded random histories that no {@link StoredShop} can replace.
  */
 enum Release {
-  VERSION_4("v4"),
-  VERSION_5("v5"),
   VERSION_6("v6"),
   VERSION_7("v7"),
-  EARLY_VERSION_8("v8-early"),
-  VERSION_8("v8"),
-  VERSION_9("v9"),
-  VERSION_10("v10"),
-  VERSION_11("v11"),
-  VERSION_12("v12"),
-  VERSION_13("v13"),
-  VERSION_14("v14"),
-  VERSION_15("v15"),
   PREVIOUS("v16");
 
   /** The folder in {@code released} that holds the jars. */
@@ -37,21 +25,7 @@ enum Release {
 
   /** Starts a shop that tracks refunds. */
   CardShopDriver start(DataSource database, Clock clock) {
-    return start(database, clock, this != PREVIOUS);
-  }
-
-  /** Starts a shop with {@code repayments(true)}, or with the release's default. */
-  CardShopDriver start(DataSource database, Clock clock, boolean repayments) {
-    Class<?> driver =
-        compareTo(VERSION_6) < 0 ? RepaymentsApiShopDriver.class : PaymentsApiShopDriver.class;
-    return (CardShopDriver) create(driver, database, clock, repayments);
-  }
-
-  /** Starts a shop, makes the calls, and stops the shop. */
-  void run(DataSource database, Clock clock, Consumer<CardShopDriver> calls) {
-    try (CardShopDriver shop = start(database, clock)) {
-      calls.accept(shop);
-    }
+    return (CardShopDriver) create(PaymentsApiShopDriver.class, database, clock, this != PREVIOUS);
   }
 
   /** Runs a program on this release, and returns the program's result. */
@@ -67,11 +41,6 @@ enum Release {
     if (arguments.length > 0 && arguments[0] instanceof DataSource database) {
       admit(database);
     }
-    return createUnadmitted(type, arguments);
-  }
-
-  /** Like {@link #create}, but leaves the schema versions as they are. */
-  Object createUnadmitted(Class<?> type, Object... arguments) {
     try {
       return ReleasedJarsClassLoader.of(this)
           .loadClass(type.getName())

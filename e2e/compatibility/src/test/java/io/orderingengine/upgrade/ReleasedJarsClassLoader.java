@@ -38,7 +38,6 @@ final class ReleasedJarsClassLoader extends URLClassLoader {
         new URL[] {
           jar(release, "core.jar"),
           jar(release, "jdbi-store.jar"),
-          jar(release, "shop-import.jar"), // only in version 5
           ReleasedJarsClassLoader.class.getProtectionDomain().getCodeSource().getLocation(),
           SampleShopData.class.getProtectionDomain().getCodeSource().getLocation(),
           ShopFacade.class.getProtectionDomain().getCodeSource().getLocation()

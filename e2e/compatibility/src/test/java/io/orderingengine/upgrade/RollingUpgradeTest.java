@@ -165,11 +165,9 @@ class RollingUpgradeTest {
     NewCoupon stackable = NewCoupon.percent(10, 1).stackLevel(1);
     assertThat(upgraded.engine.coupons().create(stackable).rejection())
         .contains(new UpgradeNotFinished(17));
-    assertThatThrownBy(
-            () ->
-                Release.VERSION_15.createUnadmitted(
-                    PaymentsApiShopDriver.class, database, clock, true))
-        .hasStackTraceContaining("use a newer library");
+    assertThat(TestSql.query(database, "SELECT MAX(version) FROM ordering_schema_version"))
+        .as("the version that keeps older releases from starting")
+        .containsExactly("16");
     older.close();
 
     Schema.in(database).finishUpgrade();

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 @Tag("everything")
 class ShipmentsAfterUpgradeTest {
   private final SettableClock clock = SettableClock.at(SampleShopData.OPENED);
-  private final DataSource database = DatabaseKind.H2.newDatabase();
 
   @OnEachDatabase(
       value = {DatabaseKind.H2, DatabaseKind.POSTGRESQL},
@@ -62,25 +61,17 @@ class ShipmentsAfterUpgradeTest {
 
   @Test
   void writeOffThatVersion8DidNotEndAppliesUntilTheNextVoidedShipment() {
+    DataSource database = StoredShop.load("v8/write-off");
+    OrderId order = OrderId.of(StoredShop.orders(database).get(0));
     try (var shop = new PaymentsApiShopDriver(database, clock)) {
       Orders orders = shop.engine.orders();
-      OrderId order = OrderId.of(shop.place());
-      orders.acceptUnpaid(order).orElseThrow();
-      orders.ship(order).orElseThrow();
-      shop.engine.payments().writeOff(order).orElseThrow();
-
-      Release.VERSION_8.run(database, clock, older -> shipAgain(order, older));
       assertThat(orders.account(order).orElseThrow().outstanding()).isEqualTo(Money.ZERO);
 
-      shipAgain(order, shop);
+      shop.voidLastShipment(order.value());
+      shop.ship(order.value());
       assertThat(orders.account(order).orElseThrow().outstanding())
           .isEqualTo(Money.of(CardShopDriver.PRICE));
       assertThat(shop.drifts()).isEmpty();
     }
-  }
-
-  private static void shipAgain(OrderId order, CardShopDriver shop) {
-    shop.voidLastShipment(order.value());
-    shop.ship(order.value());
   }
 }

@@ -9,14 +9,9 @@ import io.orderingengine.jdbi.Schema;
 import io.orderingengine.jdbi.fixture.DatabaseKind;
 import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.Order;
-import io.orderingengine.order.OrderQuery;
-import io.orderingengine.payment.PaymentEvent;
+import io.orderingengine.order.OrderId;
 import io.orderingengine.user.NewUser;
-import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
-import io.orderingengine.value.PageRequest;
-import java.util.List;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,19 +21,13 @@ import org.junit.jupiter.api.Test;
 class TopUpsAfterUpgradeTest {
   private static final Money AMOUNT = Money.of(900);
 
-  private final DataSource database = DatabaseKind.H2.newDatabase();
-
   @Test
   void topUpThatVersion13HasSoldIsListedAndCanBeCredited() {
-    Order topUp;
+    DataSource database = StoredShop.load("v13/sold-top-up");
     try (OrderingEngine engine = open(database)) {
-      UserId ada = engine.users().register(NewUser.named("Ada")).orElseThrow().id();
-      topUp = engine.balances().placeTopUp(ada, AMOUNT, "k").orElseThrow();
-    }
+      Order topUp =
+          engine.orders().find(OrderId.of(StoredShop.orders(database).get(0))).orElseThrow();
 
-    assertThat(Release.VERSION_13.run(PayAll.class, database)).containsExactly("AWAITING_SHIPMENT");
-
-    try (OrderingEngine engine = open(database)) {
       assertThat(engine.audit().drifts())
           .containsExactly(
               new Drift(
@@ -55,6 +44,7 @@ class TopUpsAfterUpgradeTest {
   /** Operators have inserted this version before their first top-up. */
   @Test
   void tablesThatAnOperatorClosedToOlderVersionsOpen() {
+    DataSource database = DatabaseKind.H2.newDatabase();
     open(database).close();
     TestSql.execute(
         database,
@@ -67,21 +57,10 @@ class TopUpsAfterUpgradeTest {
 
   private static OrderingEngine open(DataSource database) {
     Schema.in(database).migrate();
-    return AnyRelease.builder().store(JdbiStore.of(database).build()).build();
-  }
-
-  /** Records the payment of every order without migrating first, and returns the orders' states. */
-  public static final class PayAll implements Function<DataSource, List<String>> {
-    @Override
-    public List<String> apply(DataSource database) {
-      try (OrderingEngine engine =
-          AnyRelease.builder().store(JdbiStore.of(database).build()).build()) {
-        var payment = PaymentEvent.received("pi", Money.of(900));
-        return engine.orders().page(OrderQuery.all(), PageRequest.oldestFirst(9)).items().stream()
-            .map(
-                order -> engine.payments().record(order.id(), payment).orElseThrow().state().name())
-            .toList();
-      }
-    }
+    return OrderingEngine.builder()
+        .manualMaintenance()
+        .clock(StoredShop.EVENING)
+        .store(JdbiStore.of(database).build())
+        .build();
   }
 }

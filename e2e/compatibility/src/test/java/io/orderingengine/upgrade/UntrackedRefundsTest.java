@@ -55,16 +55,10 @@ class UntrackedRefundsTest {
       value = {H2, POSTGRESQL, MARIADB, MYSQL},
       soakOnly = {POSTGRESQL, MYSQL})
   void remainderIsRefundedOnceAfterUpgradeFromSchemaVersion4(DatabaseKind kind) {
-    DataSource database = kind.newDatabase();
-    List<Long> orders;
-    try (CardShopDriver shop = Release.VERSION_4.start(database, clock, false)) {
-      orders = List.of(shop.place(), shop.place());
-      for (long order : orders) {
-        shop.confirm(chargeAndRefund(order));
-        shop.refund(order, 300);
-        shop.refund(order, 200);
-      }
-    }
+    DataSource database = StoredShop.load("v4/untracked-refunds", kind);
+    List<Long> orders = StoredShop.orders(database);
+    assertThat(orders).hasSize(2);
+    orders.forEach(this::chargeAndRefund);
     assertRemainderIsRefundedOnce(database, orders);
   }
 
@@ -73,7 +67,7 @@ class UntrackedRefundsTest {
       soakOnly = {POSTGRESQL, MARIADB, MYSQL})
   void remainderIsRefundedOnceAfterImport(DatabaseKind kind) {
     DataSource database = kind.newDatabase();
-    try (CardShopDriver shop = new PaymentsApiShopDriver(database, clock)) {
+    try (var shop = new PaymentsApiShopDriver(database, clock)) {
       shop.importFrom(oldShop());
     }
     assertRemainderIsRefundedOnce(database, List.of(1L, 2L));
@@ -81,10 +75,9 @@ class UntrackedRefundsTest {
 
   @Test
   void remainderIsRefundedOnceAfterImportIntoSchemaVersion5() {
-    DataSource database = H2.newDatabase();
-    try (CardShopDriver shop = Release.VERSION_5.start(database, clock, false)) {
-      shop.importFrom(oldShop());
-    }
+    DataSource database = StoredShop.load("v5/import");
+    chargeAndRefund(1);
+    chargeAndRefund(2);
     assertRemainderIsRefundedOnce(database, List.of(1L, 2L));
   }
 
@@ -96,11 +89,10 @@ class UntrackedRefundsTest {
     return oldShop;
   }
 
-  private Webhook chargeAndRefund(long order) {
-    Webhook payment = provider.charge(order, PRICE);
+  private void chargeAndRefund(long order) {
+    provider.charge(order, PRICE);
     provider.refundManually(order, 300);
     provider.refundManually(order, 200);
-    return payment;
   }
 
   /** Cancels the first order before the engine has a refund handler, and the second afterwards. */
