@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -47,9 +46,7 @@ public final class MockStripe implements AutoCloseable {
   private final Map<String, Runnable> hooks = new ConcurrentHashMap<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Deque<Long> lastSecond = new ArrayDeque<>();
-  private volatile long latencyMillis;
   private int perSecond = Integer.MAX_VALUE;
-  private int limited;
   private final Map<String, Saved> saved = new HashMap<>();
   private final Map<String, Integer> faults = new HashMap<>();
   private String refundStatus = "pending";
@@ -192,13 +189,8 @@ public final class MockStripe implements AutoCloseable {
     saved.clear();
   }
 
-  synchronized void slowDown(long latencyMillis, int perSecond) {
-    this.latencyMillis = latencyMillis;
+  synchronized void limitTo(int perSecond) {
     this.perSecond = perSecond;
-  }
-
-  synchronized int limited() {
-    return limited;
   }
 
   public synchronized Object get(String id, String field) {
@@ -253,7 +245,6 @@ public final class MockStripe implements AutoCloseable {
           .filter(Objects::nonNull)
           .forEach(Runnable::run);
       Response response = respond(exchange);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(latencyMillis));
       // Allow the SDK to retry only a 502 response, because each retry takes half a second. The
       // real Stripe API also forbids retrying a 500 response that it has stored under an
       // idempotency key.
@@ -271,7 +262,6 @@ public final class MockStripe implements AutoCloseable {
     long now = System.nanoTime();
     lastSecond.removeIf(time -> now - time > TimeUnit.SECONDS.toNanos(1));
     if (lastSecond.size() >= perSecond) {
-      limited++;
       return error(429, "rate_limit");
     }
     lastSecond.add(now);

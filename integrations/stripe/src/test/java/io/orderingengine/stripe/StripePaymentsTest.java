@@ -78,9 +78,9 @@ final class StripePaymentsTest extends StripeFixture {
   @Test
   @Tag("everything")
   void createPaymentIntentThrowsWhenRateLimited() throws Exception {
-    account.slowDown(0, 0);
+    account.limitTo(0);
     assertThatThrownBy(() -> charge(0)).isInstanceOf(RateLimitException.class);
-    account.slowDown(0, Integer.MAX_VALUE);
+    account.limitTo(Integer.MAX_VALUE);
     assertThat(stripe.createPaymentIntent(order)).isPresent();
   }
 

@@ -1,4 +1,4 @@
-package io.orderingengine.jdbi.query;
+package io.orderingengine.benchmarks.largeshop;
 
 import io.orderingengine.value.Page;
 import io.orderingengine.value.PageRequest;
@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Measures queries, and prints their median and maximum time in milliseconds. */
-public record QueryTimer(int warmUp, int runs) {
+record QueryTimer(int warmUp, int runs) {
   private static final int PAGE = 50;
 
   void pages(String name, Function<PageRequest, Page<?>> list) {
@@ -15,7 +15,7 @@ public record QueryTimer(int warmUp, int runs) {
     time(name + ", oldest", () -> list.apply(PageRequest.oldestFirst(PAGE)).items().size());
   }
 
-  public void time(String name, Supplier<?> query) {
+  void time(String name, Supplier<?> query) {
     double[] millis = new double[runs];
     Object result = "";
     for (int run = -warmUp; run < runs; run++) {

@@ -1,18 +1,10 @@
-package io.orderingengine.jdbi.query;
+package io.orderingengine.benchmarks.largeshop;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.orderingengine.benchmarks.largeshop.GeneratedShop.expect;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
 import io.orderingengine.catalog.ProductOptionId;
 import io.orderingengine.coupon.CouponId;
-import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.OlderSchemaFixture;
-import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.SqlDump;
-import io.orderingengine.jdbi.fixture.DatabaseKind;
-import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
 import io.orderingengine.order.Orders;
@@ -20,26 +12,34 @@ import io.orderingengine.user.UserId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import javax.sql.DataSource;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Timeout;
+import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * Prints the latency of order queries on a million orders. See benchmarks/README.md for the
- * command.
- */
-@EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
-@Isolated
-class OrderQueryBenchmark {
+/** Prints the latency of order queries and searches on a million orders. */
+@Fork(1)
+@BenchmarkMode(Mode.SingleShotTime)
+@Warmup(iterations = 0)
+@Measurement(iterations = 1)
+@Timeout(time = 30, timeUnit = TimeUnit.MINUTES)
+@State(Scope.Benchmark)
+@SuppressWarnings("NullAway.Init") // JMH sets the parameters
+public class OrderQueryBenchmark {
   /**
    * The script that generates the orders, one per second.
    *
@@ -86,8 +86,6 @@ class OrderQueryBenchmark {
         CASE WHEN MOD(n, 10) = 9 THEN 'PICKUP' ELSE CONCAT('1Z999AA', id) END, placed FROM plan WHERE state = 'SHIPPED'
       """;
 
-  private static final boolean SEARCH_ONLY = Boolean.getBoolean("query.search-only");
-
   private static final int ORDERS = 1_000_000;
 
   /** The time at which the last order was shipped. */
@@ -95,58 +93,40 @@ class OrderQueryBenchmark {
 
   private static final QueryTimer TIMER = new QueryTimer(12, 9);
 
-  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void measureOrderQueries(DatabaseKind kind) throws IOException {
-    try (var pool = new HikariDataSource()) {
-      pool.setDataSource(filled(kind));
-      try (var engine =
-          OrderingEngine.builder()
-              .manualMaintenance()
-              .store(JdbiStore.of(pool).build())
-              .clock(Clock.fixed(END, ZoneOffset.UTC))
-              .build()) {
-        System.out.printf("%s: median and longest of %s runs, in ms%n", kind, TIMER.runs());
-        if (SEARCH_ONLY) {
-          measureSearches(kind, pool, engine);
-          return;
-        }
-        measureShipping(engine);
-        measureCoupons("before the update: ", engine.orders());
-        TestSql.execute(pool, documentedUpdate());
-        analyze(kind, pool);
-        measureCoupons("", engine.orders());
-        measure(engine);
-        measureSearches(kind, pool, engine);
-      }
+  @Param({"postgresql", "mysql"})
+  public String store;
+
+  @Benchmark
+  public void queries() throws IOException, SQLException {
+    GeneratedShop shop = filled();
+    try (OrderingEngine engine = shop.engineAt(END)) {
+      measureShipping(engine);
+      measureCoupons("before the update: ", engine.orders());
+      shop.fill(documentedUpdate());
+      measureCoupons("", engine.orders());
+      measure(engine);
     }
   }
 
-  private static DataSource filled(DatabaseKind kind) {
-    DataSource database = kind.newDatabase();
-    boolean isPostgreSql = kind == DatabaseKind.POSTGRESQL;
-    String time =
-        isPostgreSql
-            ? "TIMESTAMPTZ '2026-03-01 00:00:00+00' + n * INTERVAL '1 second'"
-            : "TIMESTAMP '2026-03-01 00:00:00' + INTERVAL n SECOND";
-    Schema.in(database).migrate();
-    OlderSchemaFixture.createNumbers(database, ORDERS);
-    SqlDump.load(database, ROWS.replace("$time", time));
-    analyze(kind, database);
-    return database;
+  @Benchmark
+  public void searches() throws IOException, SQLException {
+    GeneratedShop shop = filled();
+    shop.fill(SHIPMENTS);
+    try (OrderingEngine engine = shop.engineAt(END)) {
+      measureSearches(engine);
+    }
   }
 
-  private static void analyze(DatabaseKind kind, DataSource database) {
-    TestSql.execute(
-        database,
-        (kind == DatabaseKind.POSTGRESQL ? "VACUUM ANALYZE" : "ANALYZE TABLE")
-            + " ordering_order, ordering_order_item, ordering_payment, ordering_issued_coupon,"
-            + " ordering_user, ordering_shipment_item");
+  private GeneratedShop filled() throws IOException, SQLException {
+    GeneratedShop shop = GeneratedShop.open(store, ORDERS);
+    shop.fill(ROWS.replace("$time", shop.time(LocalDate.of(2026, 3, 1), 1)));
+    System.out.printf("%nmedian and longest of %s runs, in ms%n", TIMER.runs());
+    return shop;
   }
 
   /** Returns the statement from UPGRADING.md that backfills {@code coupon_id} in older orders. */
   private static String documentedUpdate() throws IOException {
-    String page = Files.readString(Path.of("../UPGRADING.md"));
+    String page = Files.readString(Path.of("UPGRADING.md"));
     int start = page.indexOf("UPDATE ordering_order SET coupon_id");
     return page.substring(start, page.indexOf("```", start));
   }
@@ -180,10 +160,7 @@ class OrderQueryBenchmark {
                 .orElseThrow());
   }
 
-  private static void measureSearches(
-      DatabaseKind kind, DataSource database, OrderingEngine engine) {
-    TestSql.execute(database, SHIPMENTS);
-    analyze(kind, database);
+  private static void measureSearches(OrderingEngine engine) {
     Orders orders = engine.orders();
     search("external id web-1001", 1, () -> orders.searchByExternalId("web-1001"));
     search("unknown external id", 0, () -> orders.searchByExternalId("web-1001x"));
@@ -195,7 +172,7 @@ class OrderQueryBenchmark {
   }
 
   private static void search(String name, int expected, Supplier<List<?>> query) {
-    assertThat(query.get()).as(name).hasSize(expected);
+    expect(expected, query.get().size());
     TIMER.time(name, () -> query.get().size());
   }
 
@@ -224,8 +201,8 @@ class OrderQueryBenchmark {
     TIMER.pages("holders of coupon 1", page -> engine.coupons().holders(CouponId.of(1), page));
     TIMER.time("count to ship, up to 1,000", () -> orders.count(toShip, 1_000));
 
-    assertThat(orders.count(all.withCoupon(CouponId.of(3)), 1_000)).isEqualTo(65);
-    assertThat(orders.count(toShip, 10_000)).isBetween(4_000, 5_000);
+    expect(65, orders.count(all.withCoupon(CouponId.of(3)), 1_000));
+    expect(4, orders.count(toShip, 10_000) / 1_000);
   }
 
   private static void pages(String name, Orders orders, OrderQuery query) {

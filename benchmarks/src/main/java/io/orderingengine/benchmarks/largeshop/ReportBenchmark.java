@@ -1,17 +1,8 @@
-package io.orderingengine.jdbi.query;
+package io.orderingengine.benchmarks.largeshop;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.orderingengine.benchmarks.largeshop.GeneratedShop.expect;
 
-import com.zaxxer.hikari.HikariDataSource;
 import io.orderingengine.OrderingEngine;
-import io.orderingengine.jdbi.JdbiStore;
-import io.orderingengine.jdbi.OlderSchemaFixture;
-import io.orderingengine.jdbi.Schema;
-import io.orderingengine.jdbi.SqlDump;
-import io.orderingengine.jdbi.fixture.DatabaseKind;
-import io.orderingengine.jdbi.fixture.OnEachDatabase;
-import io.orderingengine.jdbi.fixture.TestDatabase;
-import io.orderingengine.jdbi.fixture.TestSql;
 import io.orderingengine.order.OrderId;
 import io.orderingengine.order.OrderQuery;
 import io.orderingengine.order.OrderState;
@@ -21,30 +12,37 @@ import io.orderingengine.report.PeriodTaxes;
 import io.orderingengine.report.Reports;
 import io.orderingengine.report.TaxTotals;
 import io.orderingengine.report.Totals;
-import io.orderingengine.spi.Table;
 import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.PageRequest;
-import java.time.Clock;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import javax.sql.DataSource;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Timeout;
+import org.openjdk.jmh.annotations.Warmup;
 
-/** Prints the latency of reports on a million orders. See benchmarks/README.md for the command. */
-@EnabledIfSystemProperty(named = "query.benchmark", matches = "true")
-@Isolated
-class ReportBenchmark {
-  /** A multiple of 10,000. The comments' figures are for a million. */
-  private static final int ORDERS = Integer.getInteger("report.orders", 1_000_000);
-
+/** Prints the latency of reports on a million orders. The comments' figures are for that size. */
+@Fork(1)
+@BenchmarkMode(Mode.SingleShotTime)
+@Warmup(iterations = 0)
+@Measurement(iterations = 1)
+@Timeout(time = 30, timeUnit = TimeUnit.MINUTES)
+@State(Scope.Benchmark)
+@SuppressWarnings("NullAway.Init") // JMH sets the parameters
+public class ReportBenchmark {
   /**
    * The script that generates one order every 31 seconds for a year. Each has two items with added
    * tax, every third order has two rates, and every other order is paid by card.
@@ -110,8 +108,8 @@ class ReportBenchmark {
    */
   private static final String BALANCE_ROWS =
       """
-      CREATE TABLE plan AS SELECT n + 1 AS id, n / 10 + 1 AS owner, MOD(n, 10) AS step,
-        TIMESTAMPTZ '2026-01-01 00:00:00+00' + $seconds * n * INTERVAL '1 second' AS made FROM numbers;
+      CREATE TABLE plan AS SELECT n + 1 AS id, (n - MOD(n, 10)) / 10 + 1 AS owner, MOD(n, 10) AS step,
+        $made AS made FROM numbers;
       INSERT INTO ordering_user (id, name, created_at, modified_at) SELECT owner, 'Ada', made, made FROM plan WHERE step = 0;
       INSERT INTO ordering_balance (id, user_id, balance, created_at, modified_at) SELECT owner, owner, 900, made, made FROM plan WHERE step = 0;
       INSERT INTO ordering_balance_history (id, balance_id, amount, transaction_type, created_at)
@@ -128,93 +126,56 @@ class ReportBenchmark {
   private static final QueryTimer PAGES = new QueryTimer(30, 9);
   private static final QueryTimer TOTALS = new QueryTimer(2, 5);
 
-  @OnEachDatabase({DatabaseKind.POSTGRESQL, DatabaseKind.MARIADB, DatabaseKind.MYSQL})
-  @Timeout(value = 30, unit = TimeUnit.MINUTES)
-  void measureReports(DatabaseKind kind) {
-    try (var pool = new HikariDataSource()) {
-      pool.setDataSource(filled(kind));
-      Clock clock = Clock.fixed(FIRST.plusYears(1).atStartOfDay(ZONE).toInstant(), ZoneOffset.UTC);
-      try (var engine =
-          OrderingEngine.builder()
-              .manualMaintenance()
-              .store(JdbiStore.of(pool).build())
-              .clock(clock)
-              .build()) {
-        System.out.printf("%s: median and longest time, in ms%n", kind);
-        measureLists(engine);
-        measureTotals(engine.reports());
-        measureSales(engine.reports(), "without the items' tax");
-        TestSql.execute(pool, "UPDATE ordering_order_item SET checkout_tax = charge");
-        TestSql.execute(pool, analyze(kind) + "ordering_order_item");
-        measureSales(engine.reports(), "with the items' tax");
-      }
+  @Param({"postgresql", "mysql"})
+  public String store;
+
+  /** The number of orders, or of balance entries; a multiple of 10,000. */
+  @Param("1000000")
+  public int size;
+
+  @Benchmark
+  public void reports() throws IOException, SQLException {
+    GeneratedShop shop = GeneratedShop.open(store, size);
+    int seconds = 31_000_000 / size;
+    shop.fill(
+        ROWS.replace("$placed", shop.time(FIRST, seconds))
+            .replace("$buyers", String.valueOf(Math.min(100_003, size - 1)))
+            .replace("$later", shop.time(FIRST.plusDays(3), seconds)));
+
+    try (OrderingEngine engine = open(shop)) {
+      measureLists(engine);
+      measureTotals(engine.reports());
+      measureSales(engine.reports(), "without the items' tax");
+      shop.fill("UPDATE ordering_order_item SET checkout_tax = charge");
+      measureSales(engine.reports(), "with the items' tax");
     }
   }
 
-  @OnEachDatabase(DatabaseKind.POSTGRESQL)
-  @Timeout(value = 10, unit = TimeUnit.MINUTES)
-  void measureBalances(DatabaseKind kind) {
-    for (String size : System.getProperty("report.entries", "100000,1000000").split(",", -1)) {
-      int entries = Integer.parseInt(size);
-      try (var pool = TestDatabase.pool(withBalances(kind, entries));
-          var engine =
-              OrderingEngine.builder()
-                  .manualMaintenance()
-                  .store(JdbiStore.of(pool).build())
-                  .build()) {
-        System.out.printf("%s, %s entries: median and longest time, in ms%n", kind, entries);
-        timeBalances(engine.reports(), entries / 10);
-      }
+  @Benchmark
+  public void balances() throws IOException, SQLException {
+    GeneratedShop shop = GeneratedShop.open(store, size);
+    shop.fill(BALANCE_ROWS.replace("$made", shop.time(FIRST, 31_000_000 / size)));
+    try (OrderingEngine engine = open(shop)) {
+      timeBalances(engine.reports(), size / 10);
     }
   }
 
-  private static DataSource withBalances(DatabaseKind kind, int entries) {
-    DataSource database = kind.newDatabase();
-    Schema.in(database).migrate();
-    OlderSchemaFixture.createNumbers(database, entries);
-    SqlDump.load(database, BALANCE_ROWS.replace("$seconds", String.valueOf(31.5e6 / entries)));
-    TestSql.execute(database, "VACUUM ANALYZE");
-    return database;
+  private static OrderingEngine open(GeneratedShop shop) {
+    System.out.printf("%nmedian and longest time, in ms%n");
+    return shop.engineAt(FIRST.plusYears(1).atStartOfDay(ZONE).toInstant());
   }
 
   private static void timeBalances(Reports reports, long users) {
     BiFunction<LocalDate, Integer, BalanceTotals> report =
         (first, days) -> reports.balances(first, first.plusDays(days - 1L), ZONE).total();
     BalanceTotals year = report.apply(FIRST, 365);
-    assertThat(year.closing()).isEqualTo(Money.of(900 * users));
-    assertThat(year.storeCredit()).isEqualTo(Money.of(600 * users));
+    expect(Money.of(900 * users), year.closing());
+    expect(Money.of(600 * users), year.storeCredit());
     TOTALS.time("balances of the last day", () -> report.apply(FIRST.plusDays(364), 1).closing());
     TOTALS.time(
         "balances of the last month", () -> report.apply(FIRST.withMonth(12), 31).closing());
     TOTALS.time("balances of the first month", () -> report.apply(FIRST, 31).closing());
     TOTALS.time("balances of the year", () -> report.apply(FIRST, 365).closing());
-  }
-
-  private static DataSource filled(DatabaseKind kind) {
-    DataSource database = kind.newDatabase();
-    boolean isPostgreSql = kind == DatabaseKind.POSTGRESQL;
-    String time =
-        isPostgreSql
-            ? "TIMESTAMPTZ '%s 00:00:00+00' + %s * n * INTERVAL '1 second'"
-            : "TIMESTAMP '%s 00:00:00' + INTERVAL %s * n SECOND";
-    int seconds = 31_000_000 / ORDERS;
-    Schema.in(database).migrate();
-    OlderSchemaFixture.createNumbers(database, ORDERS);
-    SqlDump.load(
-        database,
-        ROWS.replace("$placed", time.formatted(FIRST, seconds))
-            .replace("$buyers", String.valueOf(Math.min(100_003, ORDERS - 1)))
-            .replace("$later", time.formatted(FIRST.plusDays(3), seconds)));
-    String tables =
-        Table.ALL.stream()
-            .map(table -> "ordering_" + table.name())
-            .collect(Collectors.joining(", "));
-    TestSql.execute(database, analyze(kind) + tables);
-    return database;
-  }
-
-  private static String analyze(DatabaseKind kind) {
-    return kind == DatabaseKind.POSTGRESQL ? "VACUUM ANALYZE " : "ANALYZE TABLE ";
   }
 
   private static void measureSales(Reports reports, String rows) {
@@ -224,13 +185,14 @@ class ReportBenchmark {
       TOTALS.time("taxes of a month", () -> sum(reports.taxes(july, end, ZONE), TaxTotals::tax));
       TOTALS.time("products, " + rows, () -> reports.salesByProduct(july, end, ZONE).total().tax());
     }
-    assertThat(reports.salesByProduct(july, end, ZONE).total().tax().amount())
-        .isEqualTo(sum(reports.taxes(july, end, ZONE), TaxTotals::tax));
+    expect(
+        sum(reports.taxes(july, end, ZONE), TaxTotals::tax),
+        reports.salesByProduct(july, end, ZONE).total().tax().amount());
     new QueryTimer(0, 1)
         .time("invoices of a month", () -> reports.invoices(july, end, ZONE).count());
   }
 
-  private static void measureLists(OrderingEngine engine) {
+  private void measureLists(OrderingEngine engine) {
     Reports reports = engine.reports();
     PAGES.pages("stuck refunds", reports::stuckRefunds);
     PAGES.pages("reversed orders", reports::reversedOrders);
@@ -252,10 +214,10 @@ class ReportBenchmark {
         "statement after 99,000 entries",
         () -> engine.balances().statement(user, last).items().size());
 
-    assertThat(engine.orders().count(reversed, 10_000)).isEqualTo(scaled(1_000));
+    expect(scaled(1_000), (long) engine.orders().count(reversed, 10_000));
   }
 
-  private static void measureTotals(Reports reports) {
+  private void measureTotals(Reports reports) {
     LocalDate july = FIRST.withMonth(7);
     TOTALS.time("totals of a day", () -> reports.totals(july, july, ZONE).total().orders());
     LocalDate end = july.plusDays(30);
@@ -264,31 +226,31 @@ class ReportBenchmark {
       TOTALS.time("taxes of a month", () -> sum(reports.taxes(july, end, ZONE), TaxTotals::tax));
       TOTALS.time("charges of a month", () -> charges(reports, july, end));
     }
-    assertThat(charges(reports, FIRST, FIRST.plusDays(365)))
-        .isEqualTo(
-            new Charges(
-                Money.of(scaled(999_500 * 200L)),
-                Money.of(scaled(20_000 * 200L + 50_000 * 60L)),
-                Money.of(scaled(1_000 * 1_000L))));
+    expect(
+        new Charges(
+            Money.of(scaled(999_500 * 200L)),
+            Money.of(scaled(20_000 * 200L + 50_000 * 60L)),
+            Money.of(scaled(1_000 * 1_000L))),
+        charges(reports, FIRST, FIRST.plusDays(365)));
     long revenue = scaled((999_500 - 20_000 - 1_000) * 1_000L - 50_000 * 300L);
     PeriodTaxes taxes = reports.taxes(FIRST, FIRST.plusDays(365), ZONE);
-    assertThat(taxes.total())
-        .extracting(row -> String.valueOf(row.percent()))
-        .containsExactly("24.9", "25");
-    assertThat(sum(taxes, TaxTotals::gross)).isEqualTo(revenue);
-    assertThat(sum(taxes, TaxTotals::tax)).isEqualTo(revenue / 5);
+    expect(
+        List.of("24.9", "25"),
+        taxes.total().stream().map(row -> String.valueOf(row.percent())).toList());
+    expect(revenue, sum(taxes, TaxTotals::gross));
+    expect(revenue / 5, sum(taxes, TaxTotals::tax));
     new QueryTimer(0, 1)
         .time(
             "totals of the year",
             () -> {
               Totals year = reports.totals(FIRST, FIRST.plusDays(365), ZONE).total();
-              assertThat(year.revenue().total()).isEqualTo(Money.of(revenue));
+              expect(Money.of(revenue), year.revenue().total());
               return year.orders();
             });
   }
 
-  private static long scaled(long perMillionOrders) {
-    return perMillionOrders * ORDERS / 1_000_000;
+  private long scaled(long perMillionOrders) {
+    return perMillionOrders * size / 1_000_000;
   }
 
   private static long sum(PeriodTaxes taxes, Function<TaxTotals, Money> column) {
