@@ -27,6 +27,28 @@ import java.util.List;
  * the engine's settings enable. If a task fails, even with an {@link Error}, the failure is logged
  * and the other tasks continue.
  *
+ * <p>A task skips an item that is locked or damaged. Later runs handle the other items first. They
+ * then retry the failed items, starting with the item that has waited longest, and stop when 100
+ * have failed again. A run also ends after a minute of waiting for such items. If the database is
+ * unreachable, full or read-only, no item is at fault, so the run ends at once.
+ *
+ * <p>A call into the application that hangs is logged with its order, and listed as a failing task
+ * until it returns:
+ *
+ * <ul>
+ *   <li>A payment closer hangs after five minutes, and is then called again for that payment. If
+ *       the second call hangs too, the check counts as failed, and the {@linkplain
+ *       OrderingEngineBuilder#openPaymentGracePeriod grace period} begins. The other items
+ *       continue.
+ *   <li>A refund handler hangs after its lease. The other refunds wait, because refunds are sent
+ *       one at a time.
+ *   <li>An event handler hangs after its timeout. The other items continue.
+ * </ul>
+ *
+ * <p>In the background, the engine interrupts a call that has hung for five minutes. If your own
+ * scheduler calls {@link #runOnce} on one thread, the engine notices such a call only when you call
+ * {@link #failingTasks} from another thread.
+ *
  * <p>Only the engine implements this interface, and any version may add methods.
  */
 public interface Maintenance {

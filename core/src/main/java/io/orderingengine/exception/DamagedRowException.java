@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  * has a value that this version does not know. A retry fails in the same way. Restore the row from
  * a backup, or upgrade this process if a newer version wrote the value. The audit lists all such
  * rows.
+ *
+ * <p>The sums of sales do not read each order, so they miss two kinds of damage: an item that was
+ * deleted from an order without refunds, and a payment that was deleted from an order that was
+ * placed before the report's period. The audit and the console's order export find both. Lists and
+ * exports select orders by their status, so only the audit finds an order whose status has an
+ * unknown value.
  */
 public final class DamagedRowException extends StoreException {
   private static final long serialVersionUID = 1;

@@ -50,8 +50,15 @@ public record ReturnedItem(
   /**
    * Creates a returned item whose units are not restocked, because they are lost or damaged.
    *
-   * <p>For unshipped units of an option that has a shortage or incoming units, see
-   * docs/operations/stock.md#units-that-are-not-restocked.
+   * <p>If the order waits for stock, the engine first lowers the option's shortage, then the
+   * order's units on the shelf, and only then the incoming units. For example, 3 units are on hand,
+   * 6 are incoming, and the only order has 4. Discarding 3 leaves none on hand and 6 incoming, and
+   * discarding 4 leaves 5 incoming. With a shortage of 1, the first discarded unit would only end
+   * that shortage.
+   *
+   * <p>A discard beyond the shortage reads all newer orders of the option, so withdraw a cancelled
+   * delivery before you refund its orders. On MySQL and MariaDB, if the option was counted after
+   * your transaction's snapshot, such a discard aborts the transaction, and you must retry it.
    */
   public static ReturnedItem discarded(ProductOptionId optionId, long quantity) {
     return new ReturnedItem(optionId, quantity, false, Money.ZERO);

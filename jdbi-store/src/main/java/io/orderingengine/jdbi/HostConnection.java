@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
  * customer's first purchase of an option with a purchase limit waits for the row instead, and so
  * does every checkout if the role may not call {@code pg_advisory_xact_lock}.
  *
- * <p>On MySQL and MariaDB, these pairs of different requests of one user can deadlock:
+ * <p>{@code users().change}, {@code erase} and commands that store metadata also lock the user. On
+ * PostgreSQL and H2, that lock comes first. On MySQL and MariaDB, a joined command normally takes
+ * it last, and every new order takes a shared lock on its user. There, these pairs of different
+ * requests of one user can deadlock:
  *
  * <ul>
  *   <li>Both place an order and then change the user, with no balance, coupon or option in common.
@@ -64,7 +67,14 @@ import org.jspecify.annotations.Nullable;
  *       the engine's statements only.
  *   <li>Duplicate payment events and rejected commands change nothing, so they return normally even
  *       if the order has changed since the snapshot.
+ *   <li>A stock count locks its option, and reads the option's orders on a reserved connection. In
+ *       three cases, the count can instead lock all unshipped orders of the shop, and deadlock with
+ *       their payments and shipments: your transaction has already placed or changed an order, the
+ *       store has no connection reserve, or you use JTA.
  * </ul>
+ *
+ * <p>MySQL also cancels a command's first read after the store's lock timeout, rounded up to whole
+ * seconds.
  */
 @FunctionalInterface
 public interface HostConnection {
