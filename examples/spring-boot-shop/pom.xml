@@ -20,7 +20,7 @@
     <java.version>17</java.version>
     <!-- Spring Boot's H2 2.5 can lose the commits of a file, so the engine refuses a file on it. -->
     <h2.version>2.6.260</h2.version>
-    <ordering-engine.version>0.1.0-SNAPSHOT</ordering-engine.version>
+    <ordering-engine.version>0.1.0</ordering-engine.version>
   </properties>
 
   <dependencies>
