@@ -59,6 +59,17 @@ final class CartPriceTest {
   }
 
   @Test
+  void eachFurtherCouponDiscountsWhatIsLeft() {
+    cart.addLine(1, 1_000, 1, 0, 0);
+    cart.addLine(2, 3_000, 1, 0, 0);
+    var tenPercent = NewCoupon.percent(10, 1).terms();
+
+    assertThat(cart.deductCoupon(tenPercent, Set.of(1L))).isEqualTo(100);
+    assertThat(cart.deductCoupon(tenPercent, null)).isEqualTo(390);
+    assertThat(cart.lines()).map(Line.Price::discountShare).containsExactly(190L, 300L);
+  }
+
+  @Test
   void couponForAnotherOptionIsRejected() {
     cart.addLine(1, 600, 2, 0, 0);
 

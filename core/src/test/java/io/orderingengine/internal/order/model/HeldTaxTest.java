@@ -4,6 +4,7 @@ import static io.orderingengine.internal.order.model.TestOrder.BOWL;
 import static io.orderingengine.internal.order.model.TestOrder.MUG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.ReturnedItem;
 import io.orderingengine.order.TaxBreakdown;
@@ -12,7 +13,9 @@ import io.orderingengine.order.TaxedAmount;
 import io.orderingengine.value.Money;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HeldTaxTest {
@@ -55,6 +58,42 @@ class HeldTaxTest {
           .allMatch(part -> part.net().amount() >= 0 && part.tax().amount() >= 0);
       assertThat(AmountsByRate.of(parts).list()).as("seed %s", seed).isEqualTo(tax.order().rates());
     }
+  }
+
+  @Test
+  void cancellationGivesBackTheTaxOfAnEditToo() {
+    TaxRates rates = TaxRates.percentIncluded(25).percentFor(BOWL, 10);
+    var bowl =
+        new Line(
+            220,
+            BOWL.value(),
+            new Line.Price(1_100, 0, 0, 0),
+            new Units(1, 0, 0, 0, 0),
+            TestOrder.NOW);
+    var draft =
+        new Editing.Draft(
+            new EditPlan(1, List.of(bowl), 250, List.of()), new RefundParts(500, List.of()));
+    TestOrder order =
+        TestOrder.placedWithFee(500, TestOrder.mugs(1))
+            .paidByCard()
+            .accepts(
+                o -> o.editing().begin(draft, NewEdit.empty().fromBalance(), TestOrder.DEADLINE));
+    var addition =
+        new HeldTax.Addition(
+            List.of(bowl.id()),
+            rates.applyTo(Map.of(BOWL, Money.of(1_100)), Money.of(250)),
+            Set.of());
+    NoteAmounts note = NoteAmounts.ofCancellation(order.facts(), new RefundParts(750, List.of()));
+
+    OrderTax tax = HeldTax.of(order.facts().goods(), 500, rates, List.of(note), List.of(addition));
+
+    assertThat(List.of(tax.order(), tax.refunds().get(note.id())))
+        .allSatisfy(
+            each -> {
+              assertThat(each.lines()).map(line -> line.tax().amount()).containsExactly(200L, 100L);
+              assertThat(each.fee().tax()).isEqualTo(Money.of(150));
+              assertThat(each.gross()).isEqualTo(Money.of(2_850));
+            });
   }
 
   @Test

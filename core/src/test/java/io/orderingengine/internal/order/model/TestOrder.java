@@ -18,6 +18,7 @@ import io.orderingengine.internal.order.model.Effects.OnStock;
 import io.orderingengine.internal.order.model.Effects.Restock;
 import io.orderingengine.internal.order.model.Effects.ReverseSale;
 import io.orderingengine.internal.order.model.Refunds.Deduction;
+import io.orderingengine.order.Edit;
 import io.orderingengine.order.NewRefund;
 import io.orderingengine.order.NewShipment;
 import io.orderingengine.order.OrderId;
@@ -63,6 +64,7 @@ final class TestOrder {
   private WriteOffs writeOffs = WriteOffs.NONE;
   private List<OpenPayment> openPayments = List.of();
   private PaymentLedger ledger = TestLedgers.empty(NOW);
+  private Editing.Draft pendingEdit;
   private boolean asCredit;
   private Instant now = NOW;
   private SalesOrder last;
@@ -273,14 +275,26 @@ final class TestOrder {
             was.settled(),
             was.held(),
             was.sharesRefunds(),
-            RefundSplit.NONE);
+            was.earlier());
     return new SalesOrder(
-        facts.with(funding).with(next), shipments, writeOffs, openPayments, next, null, null);
+        facts.with(funding).with(next),
+        shipments,
+        writeOffs,
+        openPayments,
+        next,
+        null,
+        pendingEdit);
   }
 
   void end(SalesOrder order) {
     heldBeforeLast = ledger.held();
+    order.editing().followLedger();
     order.settle(asCredit, () -> balance);
+    Editing.Result edit = order.editing().result();
+    if (edit != null) {
+      pendingEdit =
+          edit.state() == Edit.State.PENDING ? new Editing.Draft(edit.plan(), parts) : null;
+    }
     last = order;
     facts = order.facts();
     parts = parts.plus(order.effects().refundParts());
@@ -371,6 +385,10 @@ final class TestOrder {
   /** Returns the last accepted change's type. The methods below describe that change too. */
   ChangeType change() {
     return last.change();
+  }
+
+  Editing.Result edit() {
+    return last.editing().result();
   }
 
   GrantedRefund granted() {
