@@ -97,7 +97,10 @@ final class OutOfMemorySaleMain {
       callers.get(i).setDaemon(true);
       callers.get(i).start();
     }
-    LockSupport.parkNanos(5 * SECOND); // a class that fails to initialize stays unusable
+    // A class that fails to initialize stays unusable. So sell for a while, and close a connection,
+    // for which MySQL's driver initializes a further class.
+    TestSql.query(DatabaseKind.at(url), "SELECT 1");
+    LockSupport.parkNanos(5 * SECOND);
     for (int i = 0; i < faults + (wasReachedByFault() ? 0 : SPARE_FAULTS); i++) {
       if (fillsHeap) {
         fillHeap();
