@@ -11,10 +11,12 @@ import io.orderingengine.catalog.NewProduct;
 import io.orderingengine.catalog.OutOfStock;
 import io.orderingengine.catalog.ProductOption;
 import io.orderingengine.catalog.ProductOptionId;
+import io.orderingengine.catalog.ProductOptionNotFound;
 import io.orderingengine.contract.support.AbstractInvoiceContract;
 import io.orderingengine.contract.support.JournalInvariants;
 import io.orderingengine.coupon.IssuedCouponId;
 import io.orderingengine.event.EventType;
+import io.orderingengine.order.Checkout;
 import io.orderingengine.order.Edit;
 import io.orderingengine.order.NewEdit;
 import io.orderingengine.order.NotEditable;
@@ -139,8 +141,26 @@ abstract class EditsContract extends AbstractInvoiceContract {
 
     assertThat(engine.orders().edit(order, swap(), "k").wasReplayed()).isTrue();
     assertThat(edits()).containsExactly(Edit.State.APPLIED);
-    assertRejected(
-        () -> engine.orders().edit(order, swap().addFee(Money.of(1)), "k"), new KeyReused("k"));
+  }
+
+  @Test
+  void keyIsRejectedForAnyOtherEdit() {
+    received("c", 1_000);
+    engine.orders().edit(order, swap(), "k").orElseThrow();
+
+    for (NewEdit other :
+        List.of(
+            NewEdit.empty().remove(mug, 2).add(cup, 1),
+            NewEdit.empty().remove(mug, 1).add(cup, 2),
+            NewEdit.empty().remove(mug, 1).addAtPrice(cup, 1, Money.ZERO),
+            swap().addCharge(cup, Money.of(1)),
+            swap().addFee(Money.of(1)),
+            swap().tax(TaxRates.percentIncluded(10)),
+            swap().expectDifference(Money.ZERO),
+            swap().payWithin(Duration.ofDays(1)),
+            swap().fromBalance())) {
+      assertRejected(() -> engine.orders().edit(order, other, "k"), new KeyReused("k"));
+    }
   }
 
   @Test
@@ -353,6 +373,29 @@ abstract class EditsContract extends AbstractInvoiceContract {
     order = place(0);
     cancel();
     assertNotEditable(swap(), NotEditable.Cause.ENDED);
+  }
+
+  @Test
+  void editedOrderHasAtMostAsManyItemsAsACart() {
+    received("c", 1_000);
+    NewEdit full = NewEdit.empty();
+    for (int items = 1; items < Checkout.MAX_ITEMS; items++) {
+      full = full.add(ProductOptionId.of(Integer.MAX_VALUE - items), 1);
+    }
+
+    assertThat(tryEdit(full).rejection()).containsInstanceOf(ProductOptionNotFound.class);
+    assertNotEditable(full.add(cup, 1), NotEditable.Cause.TOO_MANY_ITEMS);
+  }
+
+  @Test
+  void taxedOrderNeedsLikeRatesAndItsFeeKeepsItsRate() {
+    Checkout taxed = cart(ada, mug, 1).addFee(Money.of(100)).tax(TaxRates.percentAdded(10));
+    order = engine.orders().checkout(taxed).orElseThrow().id();
+    NewEdit express = NewEdit.empty().addFee(Money.of(200));
+
+    assertNotEditable(express, NotEditable.Cause.TAX_RATES);
+    assertNotEditable(express.tax(TaxRates.percentIncluded(10)), NotEditable.Cause.TAX_RATES);
+    assertThat(edit(express.tax(TaxRates.percentAdded(25))).toPay()).isEqualTo(Money.of(220));
   }
 
   @Test
