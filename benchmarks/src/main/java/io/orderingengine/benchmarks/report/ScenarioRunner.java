@@ -100,14 +100,18 @@ record ScenarioRunner(BenchmarkScenario scenario, int forks, int warmUpTurns, in
   private RunResult fork(Implementation implementation, Path log)
       throws IOException, RunnerException {
     PrintStream terminal = System.out;
+    PrintStream terminalErrors = System.err;
     try (var out = new PrintStream(new FileOutputStream(log.toFile(), true), true, UTF_8)) {
-      System.setOut(out); // JMH copies the fork's output to System.out
+      // JMH copies the fork's output to these streams.
+      System.setOut(out);
+      System.setErr(out);
       return new Runner(
               options(implementation),
               OutputFormatFactory.createFormatInstance(out, VerboseMode.NORMAL))
           .runSingle();
     } finally {
       System.setOut(terminal);
+      System.setErr(terminalErrors);
     }
   }
 

@@ -52,6 +52,18 @@ class ScenarioRunnerTest {
   }
 
   @Test
+  void engineLogsToTheReportsLog(@TempDir Path directory) throws Exception {
+    var folder = new ResultFolder(directory);
+    var engine =
+        new BenchmarkScenario.Setup("H2", StoreKind.H2_FILE, 0, List.of(Implementation.OURS));
+    var checkouts = new BenchmarkScenario("h2", engine, BenchmarkScenario.Work.HOT, 1);
+
+    new ScenarioRunner(checkouts, 1, 1, 1).measure(folder);
+
+    assertThat(folder.log()).content().contains("schema version");
+  }
+
+  @Test
   void failedForkLeavesNoResult(@TempDir Path directory) throws Exception {
     var folder = new ResultFolder(directory);
     var maps =
