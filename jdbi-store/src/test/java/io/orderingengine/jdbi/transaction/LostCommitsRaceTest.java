@@ -58,8 +58,9 @@ class LostCommitsRaceTest {
     return PostgreSqlFaultProxy.COMMITTED.test(message) ? maybeCut(lostResponses) : Action.PASS;
   }
 
+  /** Always cuts the first message of a kind, because large groups need only a few commits. */
   private synchronized Action maybeCut(AtomicInteger cuts) {
-    if (random.nextDouble() < CUT_PROBABILITY) {
+    if (cuts.get() == 0 || random.nextDouble() < CUT_PROBABILITY) {
       cuts.incrementAndGet();
       return Action.CUT;
     }
