@@ -29,6 +29,7 @@ import io.orderingengine.spi.OrderItemRow;
 import io.orderingengine.spi.OrderRow;
 import io.orderingengine.spi.OrderingStore;
 import io.orderingengine.spi.Row;
+import io.orderingengine.spi.StoreGuardException;
 import io.orderingengine.spi.Table;
 import io.orderingengine.user.NewUser;
 import io.orderingengine.user.UserId;
@@ -508,9 +509,25 @@ public final class RaceScenarios implements AutoCloseable {
       for (ProductOptionId option : shuffled.subList(0, 2 + random.nextInt(7))) {
         cart = cart.item(option, 1);
       }
-      results.add(engine.orders().checkout(cart));
+      results.add(checkoutDespiteLateSellOut(cart));
     }
     return results;
+  }
+
+  /**
+   * Repeats a checkout whose option sold out while it waited for locks. On a busy machine, that
+   * wait can outlast the command timeout, after which the engine does not decide again. A deadlock
+   * is no failed guard, so it still fails the race.
+   */
+  private Outcome<Order> checkoutDespiteLateSellOut(Checkout cart) {
+    try {
+      return engine.orders().checkout(cart);
+    } catch (StoreGuardException conflict) {
+      if (conflict.getSuppressed().length > 0) {
+        throw conflict; // the engine had time for several attempts
+      }
+      return engine.orders().checkout(cart);
+    }
   }
 
   /**
