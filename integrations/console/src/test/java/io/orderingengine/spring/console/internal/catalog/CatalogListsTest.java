@@ -211,7 +211,7 @@ final class CatalogListsTest {
     }
     shop.advanceTime(Duration.ofMinutes(minutes));
 
-    String page = shop.loadedPage("");
+    String page = shop.page("");
 
     assertThat(page.substring(page.indexOf("Low stock")).contains("Cap")).isEqualTo(isLow);
   }

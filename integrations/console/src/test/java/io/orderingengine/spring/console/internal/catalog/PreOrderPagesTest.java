@@ -67,23 +67,23 @@ final class PreOrderPagesTest {
     Order waiting = paid(lp, mug);
     Order ready = paid(mug);
 
-    String list = shop.loadedPage(TO_SHIP);
+    String list = shop.page(TO_SHIP);
 
     assertThat(textOf(list))
         .contains("Orders to ship: 1|", cell(ready))
         .doesNotContain(cell(waiting));
-    assertThat(textOf(shop.overview())).contains("|To ship|1|", "|Waiting for stock|1|");
-    assertThat(textOf(shop.loadedPage(linkOf(list, "Packing slips"))))
+    assertThat(textOf(shop.page(""))).contains("|To ship|1|", "|Waiting for stock|1|");
+    assertThat(textOf(shop.page(linkOf(list, "Packing slips"))))
         .contains("Ship 1 order")
         .doesNotContain("LP");
     assertThat(shop.page("orders.csv?state=AWAITING_SHIPMENT"))
         .contains("Mug")
         .doesNotContain("LP");
-    assertThat(textOf(shop.loadedPage(linkOf(list, "Waiting for stock"))))
+    assertThat(textOf(shop.page(linkOf(list, "Waiting for stock"))))
         .contains(cell(waiting))
         .doesNotContain(cell(ready));
 
-    String review = shop.loadedPage("act?do=ship-orders&page=" + waiting.id() + "_" + ready.id());
+    String review = shop.page("act?do=ship-orders&page=" + waiting.id() + "_" + ready.id());
     assertThat(textOf(review)).contains("It waits for stock.");
     shop.submitForm(review);
     assertThat(shop.find(ready).state()).isEqualTo(OrderState.SHIPPED);
@@ -99,15 +99,15 @@ final class PreOrderPagesTest {
     Order shippedEarly = paid(lp, mug);
     shop.engine.orders().ship(shippedEarly.id(), NewShipment.of(lp, 1), "early").orElseThrow();
 
-    String first = shop.loadedPage(TO_SHIP);
+    String first = shop.page(TO_SHIP);
 
     assertThat(textOf(first))
         .contains("Orders to ship: 61|", cell(ready.get(49)))
         .doesNotContain(cell(ready.get(50)));
-    assertThat(textOf(shop.loadedPage(linkOf(first, "More"))))
+    assertThat(textOf(shop.page(linkOf(first, "More"))))
         .contains("Orders to ship: 61|", cell(ready.get(59)), cell(shippedEarly))
         .doesNotContain(cell(shipsLater));
-    assertThat(textOf(shop.overview())).contains("|To ship|61|", "|Waiting for stock|1,000+|");
+    assertThat(textOf(shop.page(""))).contains("|To ship|61|", "|Waiting for stock|1,000+|");
   }
 
   @Test
@@ -141,7 +141,7 @@ final class PreOrderPagesTest {
   @Test
   void shortDeliveryIsReviewedAndItsRestWithdrawn() throws Exception {
     List<Order> orders = Stream.generate(() -> paid(lp)).limit(4).toList();
-    String form = shop.loadedPage("act?do=stock&id=" + lp);
+    String form = shop.page("act?do=stock&id=" + lp);
     assertThat(textOf(form))
         .contains("|On hand|0|Incoming|10|Reserved|4|Available|6|", "Do not count the 10");
 
@@ -155,8 +155,7 @@ final class PreOrderPagesTest {
         .contains("Orders to ship: 3|")
         .doesNotContain(cell(orders.get(3)));
 
-    review =
-        shop.submitForm(shop.loadedPage(linkOf(option, "Change incoming units")), "incoming", "0");
+    review = shop.submitForm(shop.page(linkOf(option, "Change incoming units")), "incoming", "0");
     assertThat(textOf(review)).contains("7 → 0", "6 → 0", "a shortage of 1 sold");
     shop.submitForm(review);
     assertThat(level()).isEqualTo(new StockLevel(lp, 3, 4, 0, 1));
@@ -165,7 +164,7 @@ final class PreOrderPagesTest {
 
   @Test
   void formThatAnArrivalHasOutdatedChangesNothing() throws Exception {
-    String review = shop.submitForm(shop.loadedPage("act?do=incoming&id=" + lp), "incoming", "12");
+    String review = shop.submitForm(shop.page("act?do=incoming&id=" + lp), "incoming", "12");
     catalog.adjustStock(lp, 10).orElseThrow();
 
     assertThat(shop.send(ConsoleFixture.form(review)).getStatus()).isEqualTo(409);
@@ -175,7 +174,7 @@ final class PreOrderPagesTest {
   @ParameterizedTest
   @ValueSource(strings = {"-1", "2.5", "many", "", "99999999999999999"})
   void badNumberChangesNothing(String typed) throws Exception {
-    String page = shop.submitForm(shop.loadedPage("act?do=incoming&id=" + lp), "incoming", typed);
+    String page = shop.submitForm(shop.page("act?do=incoming&id=" + lp), "incoming", typed);
 
     assertThat(page.contains("problem") ? page : shop.submitForm(page)).contains("problem");
     assertThat(level().incoming()).isEqualTo(10);
@@ -188,7 +187,7 @@ final class PreOrderPagesTest {
     ConsoleFixture other = ConsoleFixture.withRules(InMemoryStore.create(), rules);
     ProductOptionId id = other.mug(5);
 
-    assertThat(other.loadedPage("find?of=option&q=" + id)).doesNotContain("do=incoming");
+    assertThat(other.page("find?of=option&q=" + id)).doesNotContain("do=incoming");
     assertThat(other.send(get("/ordering-engine/act?do=incoming&id=" + id)).getStatus())
         .isEqualTo(400);
   }

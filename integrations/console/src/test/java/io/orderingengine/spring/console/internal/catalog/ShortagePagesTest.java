@@ -71,8 +71,7 @@ final class ShortagePagesTest {
     Stream.generate(() -> paid(1)).limit(5).forEach(order -> {});
     shop.performAction("act?do=stock&id=" + lp, "onHand", "4");
 
-    String review =
-        shop.loadedPage(linkOf(shop.loadedPage(start.endsWith("=") ? start + lp : start), REFUND));
+    String review = shop.page(linkOf(shop.page(start.endsWith("=") ? start + lp : start), REFUND));
     shop.submitForm(review, "restock", "false");
 
     assertThat(review)
@@ -89,12 +88,12 @@ final class ShortagePagesTest {
     String filled = "|" + orders.get(3).id() + "|";
     String missed = "|" + orders.get(4).id() + "|";
 
-    String list = shop.loadedPage("orders?state=AWAITING_SHIPMENT");
+    String list = shop.page("orders?state=AWAITING_SHIPMENT");
 
     assertThat(textOf(list)).contains("Orders to ship: 4|", filled).doesNotContain(missed);
-    assertThat(textOf(shop.loadedPage(linkOf(list, "Packing slips")))).contains("Ship 4 orders");
-    assertThat(textOf(shop.overview())).contains("|To ship|4|", "|Waiting for stock|1|");
-    assertThat(textOf(shop.loadedPage(linkOf(list, "Waiting for stock"))))
+    assertThat(textOf(shop.page(linkOf(list, "Packing slips")))).contains("Ship 4 orders");
+    assertThat(textOf(shop.page(""))).contains("|To ship|4|", "|Waiting for stock|1|");
+    assertThat(textOf(shop.page(linkOf(list, "Waiting for stock"))))
         .contains(missed)
         .doesNotContain(filled);
   }
@@ -106,7 +105,7 @@ final class ShortagePagesTest {
     Stream.generate(() -> paid(two)).limit(170).forEach(order -> {});
     catalog.setStockLevel(lp, 317, 0, null).orElseThrow();
 
-    String review = shop.loadedPage(linkOf(shop.loadedPage("shortages"), REFUND));
+    String review = shop.page(linkOf(shop.page("shortages"), REFUND));
     shop.submitForm(review);
 
     assertThat(textOf(review))
@@ -124,13 +123,11 @@ final class ShortagePagesTest {
     paid(2);
     paid(2);
     catalog.adjustStock(lp, 3).orElseThrow();
-    String link = linkOf(shop.loadedPage("orders?state=WAITING_FOR_STOCK&option=" + lp), REFUND);
-    assertThat(shop.loadedPage(link))
-        .contains("No sold units are missing.")
-        .doesNotContain("Refund 1");
+    String link = linkOf(shop.page("orders?state=WAITING_FOR_STOCK&option=" + lp), REFUND);
+    assertThat(shop.page(link)).contains("No sold units are missing.").doesNotContain("Refund 1");
 
-    shop.reviewAndSubmit(shop.loadedPage("act?do=incoming&id=" + lp), "incoming", "0");
-    String review = shop.loadedPage(link);
+    shop.reviewAndSubmit(shop.page("act?do=incoming&id=" + lp), "incoming", "0");
+    String review = shop.page(link);
     shop.submitForm(review);
 
     assertThat(textOf(review)).contains("|Status|Waiting for stock|Missing units|");
@@ -143,13 +140,12 @@ final class ShortagePagesTest {
     shop.engine.orders().place(Checkout.by(ada).item(lp, 1)).orElseThrow();
     paid(1);
     count(1);
-    assertThat(shop.loadedPage("act?do=refund-units&option=" + lp))
-        .contains("choose Missing units");
+    assertThat(shop.page("act?do=refund-units&option=" + lp)).contains("choose Missing units");
 
-    String unpaid = shop.loadedPage(linkOf(shop.loadedPage(missing), "Show unpaid orders"));
+    String unpaid = shop.page(linkOf(shop.page(missing), "Show unpaid orders"));
     shop.performAction(linkOf(unpaid, "Cancel orders"));
 
-    assertThat(shop.loadedPage(missing)).contains("No sold units are missing.");
+    assertThat(shop.page(missing)).contains("No sold units are missing.");
   }
 
   @Test
@@ -159,7 +155,7 @@ final class ShortagePagesTest {
     shop.advanceTime(Duration.ofSeconds(1));
     shop.engine.orders().place(Checkout.by(ada).item(lp, 1)).orElseThrow();
     count(0);
-    String review = shop.loadedPage(missing);
+    String review = shop.page(missing);
     count(1);
 
     assertThat(textOf(shop.submitForm(review))).contains("|Refunded|1|", "|Skipped|2|");
@@ -174,8 +170,8 @@ final class ShortagePagesTest {
     count(0);
     ConsoleFixture other = ConsoleFixture.inDollars(new ForwardingStore(store) {});
     String form = "act?do=incoming&id=" + lp;
-    String first = shop.review(shop.loadedPage(form), "incoming", "500");
-    String second = other.review(other.loadedPage(form), "incoming", "500");
+    String first = shop.review(shop.page(form), "incoming", "500");
+    String second = other.review(other.page(form), "incoming", "500");
     var interleaved = new AtomicBoolean();
     store.beforeNextCommit(() -> interleaved.set(submit(other, second)));
 
@@ -196,13 +192,13 @@ final class ShortagePagesTest {
   @Test
   void productPageShowsIncomingUnitsAndOneFormCorrectsAMistypedArrival() throws Exception {
     String product = "find?of=product&q=" + catalog.findOption(lp).orElseThrow().productId();
-    assertThat(shop.loadedPage(product)).doesNotContain(">Incoming<");
+    assertThat(shop.page(product)).doesNotContain(">Incoming<");
     announce(500);
     count(500);
 
     String review =
         shop.review(
-            shop.loadedPage(linkOf(shop.loadedPage(product), "Change incoming units")),
+            shop.page(linkOf(shop.page(product), "Change incoming units")),
             "incoming",
             "450",
             "onHand",
@@ -218,8 +214,7 @@ final class ShortagePagesTest {
     announce(280);
     paid(280);
     shop.advanceTime(Duration.ofSeconds(1));
-    shop.reviewAndSubmit(
-        shop.loadedPage("act?do=stock&id=" + lp), "onHand", "279", "note", "pallet <7>");
+    shop.reviewAndSubmit(shop.page("act?do=stock&id=" + lp), "onHand", "279", "note", "pallet <7>");
     shop.advanceTime(Duration.ofSeconds(1));
     catalog.adjustIncoming(lp, -1, "rest").orElseThrow();
     shop.advanceTime(Duration.ofSeconds(1));
@@ -248,11 +243,9 @@ final class ShortagePagesTest {
       count(i + 1);
     }
     paid(1);
-    String first = shop.loadedPage(option);
+    String first = shop.page(option);
 
-    assertThat(
-            (first + shop.loadedPage(linkOf(first, "More")))
-                .split("Incoming units arrived: 1.", -1))
+    assertThat((first + shop.page(linkOf(first, "More"))).split("Incoming units arrived: 1.", -1))
         .hasSize(1 + 15);
   }
 

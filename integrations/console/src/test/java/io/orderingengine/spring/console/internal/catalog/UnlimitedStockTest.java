@@ -53,7 +53,7 @@ final class UnlimitedStockTest {
             EntityType.OPTION.url(pdf.value()),
             stockForm,
             "act?do=exchange&id=" + order)) {
-      assertThat(textOf(shop.loadedPage(address)))
+      assertThat(textOf(shop.page(address)))
           .as(address)
           .containsIgnoringCase(word)
           .doesNotContainPattern(HUGE_NUMBER);

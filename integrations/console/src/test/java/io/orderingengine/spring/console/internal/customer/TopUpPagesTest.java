@@ -48,7 +48,7 @@ final class TopUpPagesTest {
   @Test
   void nothingCallsAPaidTopUpCancelledOrStoreCredit() throws Exception {
     shop.engine.balances().payOut(ada, Money.of(400), "k").orElseThrow();
-    String page = textOf(shop.loadedPage("find?q=pi_1"));
+    String page = textOf(shop.page("find?q=pi_1"));
     String export = shop.page("orders.csv");
 
     assertThat(page)
@@ -70,9 +70,9 @@ final class TopUpPagesTest {
   void debtIsShownOnHerPageAndAfterARefundToHerBalance() throws Exception {
     record(PaymentEvent.reversed("pi_1", "dp_1", Money.of(2_000)));
 
-    assertThat(textOf(shop.overview())).doesNotContain(" warnings.");
+    assertThat(textOf(shop.page(""))).doesNotContain(" warnings.");
     assertThat(textOf(shop.orderPage(topUp))).containsPattern("Chargebacks\\W+-\\$20.00");
-    assertThat(textOf(shop.loadedPage("reports")))
+    assertThat(textOf(shop.page("reports")))
         .containsPattern("Chargebacks and corrections\\W+\\$20.00");
     assertThat(customerPage()).contains("Amounts due", "$15.80");
     assertThat(textOf(shop.performAction(linkOf(shop.orderPage(purchase), "Cancel order"))))
@@ -93,7 +93,7 @@ final class TopUpPagesTest {
             });
     assertThat(shop.engine.maintenance().runOnce(MaintenanceTask.REFUNDS).failures()).hasSize(1);
 
-    String form = shop.loadedPage(linkOf(shop.orderPage(topUp), "Return to balance"));
+    String form = shop.page(linkOf(shop.orderPage(topUp), "Return to balance"));
 
     assertThat(textOf(form)).doesNotContainIgnoringCase("store credit");
     assertThat(textOf(shop.submitForm(form)))
@@ -106,7 +106,7 @@ final class TopUpPagesTest {
     String page = shop.orderPage(place("second"));
 
     assertThat(page).doesNotContain("Waive", "before payment");
-    assertThat(textOf(shop.review(shop.loadedPage(linkOf(page, "Record payment")))))
+    assertThat(textOf(shop.review(shop.page(linkOf(page, "Record payment")))))
         .contains("This adds $20.00 to the customer's balance");
   }
 
@@ -116,9 +116,9 @@ final class TopUpPagesTest {
       shop.engine.users().register(NewUser.named(name).email(name + "@shop.example")).orElseThrow();
     }
 
-    assertThat(textOf(shop.loadedPage("find?q=Ann@shop.example")))
+    assertThat(textOf(shop.page("find?q=Ann@shop.example")))
         .contains("ann@shop.example")
         .doesNotContain("joann");
-    assertThat(textOf(shop.loadedPage("find?of=name&q=Ann@shop.example"))).contains("joann");
+    assertThat(textOf(shop.page("find?of=name&q=Ann@shop.example"))).contains("joann");
   }
 }

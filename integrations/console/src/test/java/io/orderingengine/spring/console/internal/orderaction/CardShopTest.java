@@ -60,12 +60,11 @@ final class CardShopTest {
 
     assertThat(shop.engine.balances().find(guest).orElseThrow().amount()).isEqualTo(Money.ZERO);
     assertThat(cards.orderPage(order.id())).contains("try-again").doesNotContain("credit-refund");
-    assertThat(cards.loadedPage("repayments")).doesNotContain("credit-refund");
+    assertThat(cards.page("repayments")).doesNotContain("credit-refund");
     for (String form : List.of("cancel", "refund", "refund-items")) {
-      assertThat(cards.loadedPage("act?do=" + form + "&id=" + order.id()))
-          .doesNotContain("refundTo");
+      assertThat(cards.page("act?do=" + form + "&id=" + order.id())).doesNotContain("refundTo");
     }
-    assertThat(cards.loadedPage("find?of=customer&q=" + guest)).doesNotContain("add-credit");
+    assertThat(cards.page("find?of=customer&q=" + guest)).doesNotContain("add-credit");
   }
 
   @ParameterizedTest
@@ -74,7 +73,7 @@ final class CardShopTest {
     shop.engine.orders().asStoreCredit().cancel(order.id()).orElseThrow();
     ConsoleFixture cards = isHidden ? withHiddenCredit() : shop;
 
-    cards.reviewAndSubmit(cards.loadedPage("act?do=refund-store-credit&id=" + order.id()));
+    cards.reviewAndSubmit(cards.page("act?do=refund-store-credit&id=" + order.id()));
 
     assertThat(shop.engine.payments().pendingRefunds(order.id()))
         .map(PendingRefund::amount)
@@ -83,14 +82,14 @@ final class CardShopTest {
 
   @Test
   void cancellationFormNamesOneDestination() {
-    assertThat(shop.loadedPage("act?do=cancel&id=" + order.id()))
+    assertThat(shop.page("act?do=cancel&id=" + order.id()))
         .contains("$37.90 to the original payments")
         .doesNotContain("to the balance");
   }
 
   @Test
   void pagesLeaveTheBalanceOutButTheExportKeepsItsColumns() throws Exception {
-    assertThat(ConsoleFixture.textOf(shop.loadedPage("find?of=customer&q=" + guest)))
+    assertThat(ConsoleFixture.textOf(shop.page("find?of=customer&q=" + guest)))
         .doesNotContain("Top-up", "Balance");
     assertThat(shop.text("reports")).contains("$37.90").doesNotContain("|Balance|");
     assertThat(shop.page("reports.csv")).contains("Sales (Balance)");
@@ -101,12 +100,11 @@ final class CardShopTest {
     var rules = new ActionRules(Money.of(1), null, Set.of("add-credit", "take-credit"), List.of());
     ConsoleFixture credit = ConsoleFixture.withRules(store, rules);
 
-    credit.reviewAndSubmit(
-        credit.loadedPage("act?do=cancel&id=" + order.id()), "refundTo", "credit");
+    credit.reviewAndSubmit(credit.page("act?do=cancel&id=" + order.id()), "refundTo", "credit");
 
     assertThat(shop.engine.balances().find(guest).orElseThrow().amount())
         .isEqualTo(Money.of(37_90));
-    assertThat(credit.loadedPage("find?of=customer&q=" + guest))
+    assertThat(credit.page("find?of=customer&q=" + guest))
         .doesNotContain("add-credit", "take-credit");
   }
 }

@@ -50,7 +50,7 @@ final class CorrectPaymentTest {
   }
 
   private String record(Order order, String... typed) throws Exception {
-    String page = shop.submitForm(shop.loadedPage("act?do=confirm&id=" + order.id()), typed);
+    String page = shop.submitForm(shop.page("act?do=confirm&id=" + order.id()), typed);
     return textOf(
         page.contains("banner notice") && page.contains(" effect\"")
             ? shop.submitForm(page, typed)
@@ -58,7 +58,7 @@ final class CorrectPaymentTest {
   }
 
   private String review(String total) throws Exception {
-    String form = shop.loadedPage(linkOf(shop.orderPage(wrong.id()), "Correct payment"));
+    String form = shop.page(linkOf(shop.orderPage(wrong.id()), "Correct payment"));
     return shop.review(form, "total", total, "note", "mistyped");
   }
 
@@ -197,7 +197,7 @@ final class CorrectPaymentTest {
     String[] typed = {"total", total, "note", note};
 
     shop.submitForm(
-        shop.submitForm(shop.loadedPage("act?do=correct-payment&id=" + wrong.id()), typed), typed);
+        shop.submitForm(shop.page("act?do=correct-payment&id=" + wrong.id()), typed), typed);
 
     assertThat(shop.find(wrong)).isEqualTo(paid);
   }
@@ -237,7 +237,7 @@ final class CorrectPaymentTest {
     orders.place(cart).orElseThrow();
     shop.payByCard(cart, "pi_1");
 
-    assertThat(textOf(shop.overview())).contains("|Awaiting payment|2|");
+    assertThat(textOf(shop.page(""))).contains("|Awaiting payment|2|");
   }
 
   @Test
@@ -250,10 +250,10 @@ final class CorrectPaymentTest {
               throw new UnknownPaymentException(request.paymentId());
             });
 
-    assertThat(textOf(shop.overview()))
+    assertThat(textOf(shop.page("")))
         .contains("|Refunds to transfer|1|", "|Stuck refunds|0|")
         .doesNotContain("does not know");
-    for (String page : List.of(shop.orderPage(wrong.id()), shop.loadedPage("repayments"))) {
+    for (String page : List.of(shop.orderPage(wrong.id()), shop.page("repayments"))) {
       assertThat(textOf(page))
           .contains("Transfer $19.80 to the customer")
           .doesNotContain("does not know", "dashboard");

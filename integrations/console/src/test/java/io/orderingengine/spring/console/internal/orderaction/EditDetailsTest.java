@@ -55,7 +55,7 @@ final class EditDetailsTest {
   void correctedEmailAddressIsShownAndFound() throws Exception {
     assertThat(save("email", "ada@example.org")).doesNotContain("exmaple");
 
-    assertThat(textOf(shop.loadedPage("find?q=ada@example.org"))).contains("|" + id + "|To ship|");
+    assertThat(textOf(shop.page("find?q=ada@example.org"))).contains("|" + id + "|To ship|");
   }
 
   @Test

@@ -36,7 +36,7 @@ final class HoldPagesTest {
   private final OrderId id = order.id();
 
   private String form(String link) {
-    return shop.loadedPage(linkOf(shop.orderPage(id), link));
+    return shop.page(linkOf(shop.orderPage(id), link));
   }
 
   private int script(ConsoleFixture console, String fields) throws Exception {
@@ -100,12 +100,12 @@ final class HoldPagesTest {
 
   @Test
   void overviewLeadsToTheHeldOrdersOldestFirst() throws Exception {
-    assertThat(shop.overview()).doesNotContain("On hold");
+    assertThat(shop.page("")).doesNotContain("On hold");
     orders.hold(id, "fraud").orElseThrow();
     shop.advanceTime(Duration.ofSeconds(1));
     OrderId newer = orders.checkout(cart.hold("release-day")).orElseThrow().id();
 
-    String overview = shop.overview();
+    String overview = shop.page("");
 
     assertThat(textOf(overview)).contains("|To ship|0|", "|On hold|2|");
     assertThat(overview).contains("orders?state=ON_HOLD");
@@ -119,7 +119,7 @@ final class HoldPagesTest {
   @ParameterizedTest
   @ValueSource(strings = {"ON_HOLD", "REFUNDED", "PAYMENT_REVERSED"})
   void onlyAParcelThatHasLeftIsRecorded(OrderState state) throws Exception {
-    String slips = shop.loadedPage("packing-slips");
+    String slips = shop.page("packing-slips");
     orders.hold(id, "fraud").orElseThrow();
     if (state == OrderState.REFUNDED) {
       orders.refundGoodwill(id, Money.of(100)).orElseThrow();

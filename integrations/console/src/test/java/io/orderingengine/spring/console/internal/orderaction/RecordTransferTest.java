@@ -36,7 +36,7 @@ final class RecordTransferTest {
   }
 
   private String form(Order order) {
-    return shop.loadedPage("act?do=confirm&id=" + order.id());
+    return shop.page("act?do=confirm&id=" + order.id());
   }
 
   /** Submits the form, and confirms its review if there is one. */
@@ -50,7 +50,7 @@ final class RecordTransferTest {
   }
 
   private String search(String text) {
-    return textOf(shop.loadedPage("find?q=" + UriUtils.encode(text, StandardCharsets.UTF_8)));
+    return textOf(shop.page("find?q=" + UriUtils.encode(text, StandardCharsets.UTF_8)));
   }
 
   private static String heading(Order order) {
@@ -118,7 +118,7 @@ final class RecordTransferTest {
     assertThat(textOf(rejected))
         .contains("Nothing was changed", "already recorded with $1.19", "correct it to 0");
     shop.reviewAndSubmit(
-        shop.loadedPage(linkOf(rejected, "Correct payment")), "total", "0", "note", "slip");
+        shop.page(linkOf(rejected, "Correct payment")), "total", "0", "note", "slip");
     record(first, "A", "11.90");
 
     assertThat(shop.find(first).state()).isEqualTo(OrderState.AWAITING_SHIPMENT);
@@ -237,7 +237,7 @@ final class RecordTransferTest {
     shop.engine.orders().ship(first.id()).orElseThrow();
     correct(first, "manual-A", 0);
 
-    assertThat(textOf(shop.loadedPage("reports")))
+    assertThat(textOf(shop.page("reports")))
         .contains("|Chargebacks and corrections|$11.90|")
         .doesNotContain("|Chargebacks|");
   }

@@ -85,7 +85,7 @@ final class RecordedFactsActionsTest {
     shipOne(order, "first");
     assertThat(page(order)).doesNotContain("Write off");
     shipOne(order, "second");
-    assertThat(textOf(shop.overview())).contains("|Open invoices|1|");
+    assertThat(textOf(shop.page(""))).contains("|Open invoices|1|");
 
     assertThat(shop.text("open-invoices")).contains("Ada");
     String form = shop.page(linkOf(page(order), "Write off"));

@@ -33,7 +33,7 @@ final class EditPagesTest {
   private Order order = shop.payByCard(cart, "pi");
 
   private String form(String link) {
-    return shop.loadedPage(linkOf(shop.orderPage(order.id()), link));
+    return shop.page(linkOf(shop.orderPage(order.id()), link));
   }
 
   private String remove() {

@@ -41,7 +41,7 @@ final class BulkTrackingTest {
   @Test
   void eachOrderGetsItsOwnNumberOnce() throws Exception {
     String ids = orders.stream().map(order -> "" + order.id()).collect(Collectors.joining("_"));
-    String review = shop.loadedPage("act?do=ship-orders&page=" + ids);
+    String review = shop.page("act?do=ship-orders&page=" + ids);
 
     shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
     shop.submitForm(review, numbers(" 1Z-1 ", "", "1Z-3"));
@@ -52,7 +52,7 @@ final class BulkTrackingTest {
 
   @Test
   void duplicateIsPointedOutAndCanBeConfirmed() throws Exception {
-    String again = shop.submitForm(shop.loadedPage("packing-slips"), numbers("1z 1", "1Z1", "1Z3"));
+    String again = shop.submitForm(shop.page("packing-slips"), numbers("1z 1", "1Z1", "1Z3"));
     String other = shop.submitForm(again, numbers("1Z3", "1Z1", "1Z3"));
 
     assertThat(textOf(again).split("Another order has this number too", -1)).hasSize(3);
@@ -64,7 +64,7 @@ final class BulkTrackingTest {
   @Test
   void invalidNumberShipsNothingAndLosesNoOther() throws Exception {
     String again =
-        shop.submitForm(shop.loadedPage("packing-slips"), numbers("1Z1", "9".repeat(300), "1Z3"));
+        shop.submitForm(shop.page("packing-slips"), numbers("1Z1", "9".repeat(300), "1Z3"));
 
     assertThat(textOf(shop.submitForm(again))).contains("too long");
     assertThat(shipped()).isEmpty();
@@ -80,7 +80,7 @@ final class BulkTrackingTest {
     shop.engine.orders().ship(earlier, NewShipment.ofRest().reference("1Z-1"), "k").orElseThrow();
     String[] typed = {"tracking", "1z1", "tracking-" + next, "1z1"};
 
-    String again = shop.submitForm(shop.loadedPage(page.replace("id=", "id=" + next)), typed);
+    String again = shop.submitForm(shop.page(page.replace("id=", "id=" + next)), typed);
 
     assertThat(textOf(again)).contains("Order " + earlier + " has this number too.");
     assertThat(shipped()).containsExactly("1Z-1");
@@ -95,7 +95,7 @@ final class BulkTrackingTest {
         .ship(orders.get(0).id(), NewShipment.ofRest().reference("1Z1"), "k")
         .orElseThrow();
     String again =
-        shop.submitForm(shop.loadedPage("act?do=ship&id=" + orders.get(1).id()), "tracking", "1Z1");
+        shop.submitForm(shop.page("act?do=ship&id=" + orders.get(1).id()), "tracking", "1Z1");
 
     shop.submitForm(again, "tracking", "1Z2");
 

@@ -150,7 +150,7 @@ final class OrderListPageTest {
     orders.cancel(buy(Checkout.by(ada).item(mug, 2)).id()).orElseThrow();
     shop.language = language;
 
-    assertThat(ConsoleFixture.textOf(shop.loadedPage("orders")))
+    assertThat(ConsoleFixture.textOf(shop.page("orders")))
         .contains(
             "|Ada|" + replaced + "|1 ×", "|Bo|" + replaced + "|3 ×", "|Ada|" + cancelled + "|2 ×");
     assertThat(shop.text(EntityType.CUSTOMER.url(ada.value())))

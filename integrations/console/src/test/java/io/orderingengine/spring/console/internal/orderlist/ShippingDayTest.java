@@ -49,7 +49,7 @@ final class ShippingDayTest {
   }
 
   private String form(String page) {
-    return shop.loadedPage(page.replace("IDS", first + "_" + second + "_" + third));
+    return shop.page(page.replace("IDS", first + "_" + second + "_" + third));
   }
 
   private List<OrderId> shipped() {
@@ -134,7 +134,7 @@ final class ShippingDayTest {
     orders.changeMetadata(second, Map.of("address", "York")).orElseThrow();
     OrderId late = buy();
 
-    String again = shop.loadedPage(HtmlUtils.htmlUnescape(address.group(1)));
+    String again = shop.page(HtmlUtils.htmlUnescape(address.group(1)));
     String result = textOf(shop.submitForm(again));
 
     assertThat(textOf(again))

@@ -18,7 +18,9 @@ import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that pages do not read their products, exchanges or rows one by one. */
 final class StoreCallsTest {
   private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final Map<Thread, Integer> snapshotsByThread = new ConcurrentHashMap<>();
   private final ConsoleFixture shop =
       new ConsoleFixture(
           new ForwardingStore(InMemoryStore.create()) {
@@ -39,6 +42,9 @@ final class StoreCallsTest {
                       new Class<?>[] {StoreQueries.class},
                       (proxy, method, arguments) -> {
                         calls.add(method.getName());
+                        if (method.getName().equals("orderSnapshot")) {
+                          snapshotsByThread.merge(Thread.currentThread(), 1, Integer::sum);
+                        }
                         return method.getName().equals("searchProducts")
                                 && ((ProductQuery) arguments[0]).ids() != null
                             ? search(real, (ProductQuery) arguments[0])
@@ -66,7 +72,7 @@ final class StoreCallsTest {
   @Test
   void overviewReadsItsBestSellersTogether() {
     buy(100);
-    assertThat(shop.loadedPage("")).contains("Best sellers");
+    assertThat(shop.page("")).contains("Best sellers");
     assertThat(calls).contains("searchProducts").doesNotContain("product");
   }
 
@@ -78,7 +84,7 @@ final class StoreCallsTest {
     for (int i = 0; i < 3; i++) {
       shop.payByCard(Checkout.by(shop.customer("Ada " + i, 0)).item(mug, 1), "pi_" + i);
       calls.clear();
-      assertThat(shop.loadedPage(export)).contains("pi_0", "pi_" + i);
+      assertThat(shop.page(export)).contains("pi_0", "pi_" + i);
       counts.add(calls.size());
     }
 
@@ -103,12 +109,12 @@ final class StoreCallsTest {
       orders
           .exchange(id, ReturnedItem.toStock(sizes.get(0), 1), sizes.get(1), "k" + i)
           .orElseThrow();
-      shop.loadedPage(list); // a cold page can time out, and read twice
-      calls.clear();
-      assertThat(shop.loadedPage(list)).contains("1 × Shirt, M").doesNotContain("Shirt, S");
-      snapshots.add(Collections.frequency(calls, "orderSnapshot"));
+      snapshotsByThread.clear();
+      assertThat(shop.page(list)).contains("1 × Shirt, M").doesNotContain("Shirt, S");
+      // A page that times out is loaded again, and each load reads on its own thread.
+      snapshots.add(Collections.max(snapshotsByThread.values()));
     }
 
-    assertThat(snapshots).hasSize(1).doesNotContain(0);
+    assertThat(snapshots).hasSize(1);
   }
 }

@@ -82,8 +82,7 @@ final class UnitRefundTest {
     Order shipped = orders.ship(paid(onlyLp).id()).orElseThrow();
     long stock = stock();
 
-    String form =
-        shop.loadedPage(linkOf(shop.loadedPage("orders?option=" + lp), "Refund only these units"));
+    String form = shop.page(linkOf(shop.page("orders?option=" + lp), "Refund only these units"));
 
     assertThat(textOf(form))
         .contains("|Orders|3|Total refund|$88.90|")
@@ -119,9 +118,7 @@ final class UnitRefundTest {
         .orElseThrow();
     ProductId shirt = shop.engine.catalog().findOption(shirts.get(0)).orElseThrow().productId();
 
-    String form =
-        shop.loadedPage(
-            linkOf(shop.loadedPage("act?do=refund-units&product=" + shirt), "All units"));
+    String form = shop.page(linkOf(shop.page("act?do=refund-units&product=" + shirt), "All units"));
     shop.submitForm(form, "restock", "true");
 
     assertThat(form).contains("Refund 1 order: $54.00");
@@ -149,7 +146,7 @@ final class UnitRefundTest {
         .limit(BulkAction.MAX_ORDERS)
         .forEach(unpaid -> {});
 
-    String rest = linkOf(shop.loadedPage(unshipped + "&units=all"), "More");
+    String rest = linkOf(shop.page(unshipped + "&units=all"), "More");
 
     assertThat(shop.text(rest)).contains("|" + shipped.id() + "|Shipped|1 × Mug (shipped)|");
   }
@@ -172,7 +169,7 @@ final class UnitRefundTest {
         .record(refundedOutside.id(), PaymentEvent.refunded("pi_2", "re", Money.of(10_00)))
         .orElseThrow();
 
-    String form = shop.loadedPage(unshipped);
+    String form = shop.page(unshipped);
 
     assertThat(textOf(form))
         .contains("|Total refund|$0.00|Skipped|3|", "$28.00 off the amount due")
@@ -190,8 +187,8 @@ final class UnitRefundTest {
     Order order = paid(onlyLp.item(lp, 1));
     Order changed = paid(onlyLp.item(shirts.get(0), 1));
     ConsoleFixture other = ConsoleFixture.inDollars(store);
-    String first = shop.loadedPage(unshipped);
-    String second = other.loadedPage(unshipped);
+    String first = shop.page(unshipped);
+    String second = other.page(unshipped);
     orders.ship(changed.id(), NewShipment.of(shirts.get(0), 1), "parcel").orElseThrow();
 
     assertThat(textOf(shop.submitForm(first)))
@@ -206,7 +203,7 @@ final class UnitRefundTest {
   @Test
   void interruptedBatchContinuesWithItsChoices() throws Exception {
     List<Order> all = Stream.generate(() -> paid(onlyLp)).limit(100).toList();
-    String form = shop.loadedPage(unshipped);
+    String form = shop.page(unshipped);
     assertThat(all).allMatch(order -> form.contains(">" + order.id() + "</a>"));
     store.beforeNextCommit(
         () -> {
@@ -228,8 +225,7 @@ final class UnitRefundTest {
     Order order = paid(onlyLp);
     String entry = order.id() + "." + order.version() + ".2800." + units;
 
-    assertThat(
-            shop.send(ConsoleFixture.form(shop.loadedPage(unshipped), "orders", entry)).getStatus())
+    assertThat(shop.send(ConsoleFixture.form(shop.page(unshipped), "orders", entry)).getStatus())
         .isEqualTo(400);
     assertThat(shop.find(order)).isEqualTo(order);
   }
@@ -241,9 +237,8 @@ final class UnitRefundTest {
     var limited =
         ConsoleFixture.withRules(store, new ActionRules(Money.ZERO, null, Set.of(code), List.of()));
 
-    assertThat(limited.loadedPage("orders?option=" + lp)).doesNotContain("refund-units");
-    assertThat(limited.send(ConsoleFixture.form(shop.loadedPage(unshipped))).getStatus())
-        .isEqualTo(400);
+    assertThat(limited.page("orders?option=" + lp)).doesNotContain("refund-units");
+    assertThat(limited.send(ConsoleFixture.form(shop.page(unshipped))).getStatus()).isEqualTo(400);
   }
 
   @Test
@@ -253,7 +248,7 @@ final class UnitRefundTest {
         ConsoleFixture.withRules(
             store, new ActionRules(Money.ZERO, Money.ZERO, Set.of(), List.of()));
 
-    assertThat(textOf(limited.submitForm(shop.loadedPage(unshipped)))).contains("|Skipped|1|");
+    assertThat(textOf(limited.submitForm(shop.page(unshipped)))).contains("|Skipped|1|");
     limited.performAction(unshipped);
 
     assertThat(shop.find(invoice).toPay()).isEqualTo(Money.of(4_90));
@@ -264,7 +259,7 @@ final class UnitRefundTest {
     Order partlyShipped = withShippedShirt();
     paid(onlyLp);
 
-    String cancel = shop.loadedPage("act?do=cancel-orders&option=" + lp);
+    String cancel = shop.page("act?do=cancel-orders&option=" + lp);
 
     assertThat(shop.text("act?do=refund-orders&option=" + lp))
         .contains("including its other items", "Refund only these units");
@@ -280,7 +275,7 @@ final class UnitRefundTest {
   @Test
   void orderThatShipsAfterTheReviewIsListedAsSkipped() throws Exception {
     Order order = paid(onlyLp);
-    String form = shop.loadedPage(unshipped);
+    String form = shop.page(unshipped);
     orders.ship(order.id()).orElseThrow();
 
     assertThat(textOf(shop.submitForm(form))).contains("|Skipped|1|", "|" + order.id() + "|");

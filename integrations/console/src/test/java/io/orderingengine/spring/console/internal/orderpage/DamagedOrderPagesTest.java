@@ -15,6 +15,7 @@ import io.orderingengine.spi.ForwardingStore;
 import io.orderingengine.spi.OrderRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spring.console.fixture.ConsoleFixture;
+import io.orderingengine.spring.console.fixture.Waits;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -102,10 +103,13 @@ final class DamagedOrderPagesTest {
     shop.mug(5);
     shop.customer("Ada Mugford", 0);
 
-    String page = shop.page("find?q=mug");
+    String page =
+        Waits.await("the search has reached the names")
+            .until(() -> shop.pageWithoutReload("find?q=mug"), html -> html.contains(">Mug</a>"));
 
     assertThat(page).contains(">Mug</a>", "The search for customers has not finished.");
     CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS).execute(customersFound::countDown);
-    assertThat(shop.page(linkOf(page, "Search for longer"))).contains(">Mug</a>", "Ada Mugford");
+    assertThat(shop.pageWithoutReload(linkOf(page, "Search for longer")))
+        .contains(">Mug</a>", "Ada Mugford");
   }
 }

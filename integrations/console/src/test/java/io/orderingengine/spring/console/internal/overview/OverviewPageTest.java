@@ -251,7 +251,9 @@ final class OverviewPageTest {
     assertThat(console.page("engine"))
         .contains("<figcaption>Orders per minute</figcaption><b>1</b>");
     for (String page : new String[] {"", "events", "repayments", "audit", "find?q=1"}) {
-      assertThat(console.page(page)).as(page).contains("The database has not responded for ");
+      assertThat(console.pageWithoutReload(page))
+          .as(page)
+          .contains("The database has not responded for ");
     }
   }
 
@@ -310,6 +312,6 @@ final class OverviewPageTest {
 
   @Test
   void overviewIsSameWithOrWithoutTrailingSlash() throws Exception {
-    assertThat(console.overview()).isEqualTo(console.page("../ordering-engine"));
+    assertThat(console.page("")).isEqualTo(console.page("../ordering-engine"));
   }
 }

@@ -83,7 +83,12 @@ final class TodaysSalesSectionTest {
     beforeQuery = end::join;
     shop.advanceTime(Duration.ofSeconds(1)); // it is now midnight in Seoul
 
-    assertThat(shop.text("")).contains("being calculated", "|To ship|1|").doesNotContain("3,800");
+    String page =
+        Waits.await("the rest of the overview loads")
+            .until(() -> shop.pageWithoutReload(""), html -> html.contains("To ship"));
+    assertThat(ConsoleFixture.textOf(page))
+        .contains("being calculated", "|To ship|1|")
+        .doesNotContain("3,800");
     end.complete(null);
     awaitText("|Sales|0|");
   }

@@ -43,7 +43,7 @@ final class RefundFormTest {
   private final String offMugs = "reduction-" + order.items().get(1).id();
 
   private static String open(ConsoleFixture console, Order order) {
-    return console.loadedPage("act?do=refund-items&id=" + order.id());
+    return console.page("act?do=refund-items&id=" + order.id());
   }
 
   private String submit(String... typed) throws Exception {
@@ -111,7 +111,7 @@ final class RefundFormTest {
 
   @Test
   void plainAmountStartsEmptyAndNeedsAReview() throws Exception {
-    String form = shop.loadedPage("act?do=refund&id=" + order.id());
+    String form = shop.page("act?do=refund&id=" + order.id());
     assertThat(shop.submitForm(form, "note", "sorry")).contains("Nothing was changed");
     String review = shop.review(form, "amount", "5");
     assertThat(textOf(review))

@@ -37,7 +37,7 @@ final class StoreCreditActionTest {
   }
 
   private String form() {
-    return shop.loadedPage(linkOf(shop.orderPage(order.id()), TITLE));
+    return shop.page(linkOf(shop.orderPage(order.id()), TITLE));
   }
 
   @Test

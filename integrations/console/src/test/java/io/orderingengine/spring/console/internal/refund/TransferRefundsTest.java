@@ -85,7 +85,7 @@ final class TransferRefundsTest {
 
   /** Returns the Refunds page with only the form of the refund to transfer. */
   private String formInList() {
-    String page = shop.loadedPage("repayments");
+    String page = shop.page("repayments");
     int row = page.indexOf("Transfer 300");
     return "<main>" + page.substring(row, page.indexOf("</tr>", row));
   }
@@ -97,7 +97,7 @@ final class TransferRefundsTest {
     OrderId id = orders.cancel(mixedOrder()).orElseThrow().id();
     String list = formInList();
     String link = linkOf(shop.orderPage(id), "Mark as refunded");
-    String form = shop.loadedPage(link);
+    String form = shop.page(link);
 
     shop.advanceTime(Duration.ofMinutes(1));
     runCardProvider();
@@ -107,7 +107,7 @@ final class TransferRefundsTest {
         shop.submitForm(
             switch (openPage) {
               case "list" -> list;
-              case "link" -> shop.loadedPage(link);
+              case "link" -> shop.page(link);
               default -> form;
             });
 
@@ -148,7 +148,7 @@ final class TransferRefundsTest {
   @Test
   void attemptThatMayHaveSentTheTransferNeedsALookAtTheBank() throws Exception {
     OrderId id = cancelled("manual-7");
-    String form = shop.loadedPage("repayments");
+    String form = shop.page("repayments");
     runBankThatThrows(new IOException("timeout"));
 
     assertThat(textOf(shop.submitForm(form)))
@@ -163,7 +163,7 @@ final class TransferRefundsTest {
     cancelled("manual-7");
     runBankThatThrows(new RefundRefusedException("account closed"));
 
-    assertThat(textOf(shop.loadedPage("repayments"))).contains("account closed", "Retry refund");
+    assertThat(textOf(shop.page("repayments"))).contains("account closed", "Retry refund");
   }
 
   @Test
@@ -172,7 +172,7 @@ final class TransferRefundsTest {
     runBankThatThrows(new UnknownPaymentException("manual-7"));
 
     assertThat(payments.pendingRefunds(id)).map(PendingRefund::lastError).doesNotContainNull();
-    assertNoProviderIn(List.of(shop.overview(), shop.orderPage(id), shop.loadedPage("repayments")));
+    assertNoProviderIn(List.of(shop.page(""), shop.orderPage(id), shop.page("repayments")));
   }
 
   @ParameterizedTest
@@ -190,13 +190,13 @@ final class TransferRefundsTest {
     String address = action.replace("ORDER", "" + order.id()).replace("MUG", "" + mug);
     String name = field.replace("ITEM", "" + order.items().get(0).id());
 
-    List<String> pages = new ArrayList<>(List.of(shop.loadedPage("act?do=" + address)));
+    List<String> pages = new ArrayList<>(List.of(shop.page("act?do=" + address)));
     for (int step = 0; step < 2 && payments.pendingRefunds(order.id()).isEmpty(); step++) {
       pages.add(shop.submitForm(pages.get(step), name, value));
     }
     pages.add(shop.orderPage(order.id()));
-    pages.add(shop.loadedPage(linkOf(shop.orderPage(order.id()), "Mark as refunded")));
-    pages.add(shop.loadedPage(linkOf(shop.orderPage(order.id()), "Settle as store credit")));
+    pages.add(shop.page(linkOf(shop.orderPage(order.id()), "Mark as refunded")));
+    pages.add(shop.page(linkOf(shop.orderPage(order.id()), "Settle as store credit")));
 
     assertNoProviderIn(pages);
   }
@@ -223,8 +223,8 @@ final class TransferRefundsTest {
     shop.engine.users().erase(bob).orElseThrow();
     receive(topUp, "manual-8", 70);
 
-    String credit = shop.loadedPage("act?do=refund-store-credit&id=" + credited);
-    String payout = shop.loadedPage("act?do=pay-out&id=" + bob);
+    String credit = shop.page("act?do=refund-store-credit&id=" + credited);
+    String payout = shop.page("act?do=pay-out&id=" + bob);
     assertNoProviderIn(
         List.of(
             credit,
@@ -233,9 +233,9 @@ final class TransferRefundsTest {
             shop.submitForm(payout, "amount", "71"),
             shop.submitForm(payout, "amount", "70"),
             shop.orderPage(topUp),
-            shop.loadedPage(linkOf(shop.orderPage(topUp), "Mark as refunded")),
-            shop.loadedPage("repayments")));
-    assertThat(textOf(shop.overview())).contains("|Refunds to transfer|2|");
+            shop.page(linkOf(shop.orderPage(topUp), "Mark as refunded")),
+            shop.page("repayments")));
+    assertThat(textOf(shop.page(""))).contains("|Refunds to transfer|2|");
   }
 
   @Test
@@ -262,7 +262,7 @@ final class TransferRefundsTest {
     runCardProvider();
     shop.deliverEvents(Delivery.to(event -> {}));
 
-    assertThat(textOf(shop.overview()))
+    assertThat(textOf(shop.page("")))
         .contains("|Refunds to transfer|1|", "|Stuck refunds|0|", " warnings.");
     assertThat(shop.text("repayments?stuck=true")).contains("None.");
     assertThat(shop.text("repayments")).contains("Settle as store credit");

@@ -30,7 +30,7 @@ final class InvoicePagesTest {
   private final Order order = orders.place(cart.externalId("=WEB-1")).orElseThrow();
 
   private String accept(String days) throws Exception {
-    String form = shop.loadedPage(linkOf(shop.orderPage(order.id()), "Allow shipping unpaid"));
+    String form = shop.page(linkOf(shop.orderPage(order.id()), "Allow shipping unpaid"));
     assertThat(form).contains("value=\"accept\"");
     return textOf(shop.submitForm(form, "days", days));
   }
@@ -75,7 +75,7 @@ final class InvoicePagesTest {
     shop.advanceTime(Duration.ofDays(1));
     String list = linkOf(shop.page("reports"), "Open invoices");
 
-    assertThat(shop.loadedPage(list)).doesNotContain("Overdue", "<b>Ada");
+    assertThat(shop.page(list)).doesNotContain("Overdue", "<b>Ada");
     shop.advanceTime(Duration.ofDays(1));
     assertThat(shop.text(list))
         .contains(

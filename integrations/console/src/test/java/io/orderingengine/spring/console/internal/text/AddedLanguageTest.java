@@ -157,7 +157,7 @@ final class AddedLanguageTest {
   void pageHasTheDirectionOfTheLanguageThatItShows(String wish, boolean isRightToLeft) {
     shop.language = wish;
 
-    assertThat(shop.loadedPage("orders").contains("dir=\"rtl\"")).isEqualTo(isRightToLeft);
+    assertThat(shop.page("orders").contains("dir=\"rtl\"")).isEqualTo(isRightToLeft);
   }
 
   @ParameterizedTest
@@ -173,9 +173,9 @@ final class AddedLanguageTest {
         shop.payByCard(cart.item(shop.shirt(10).get(0), 2).metadata("note", note), "pi_1");
     shop.language = "ar";
 
-    assertThat(shop.loadedPage("orders")).contains("1 × Mug, &rlm;2 × Shirt");
+    assertThat(shop.page("orders")).contains("1 × Mug, &rlm;2 × Shirt");
     assertThat(shop.page("orders.csv")).contains(note);
-    assertThat(shop.loadedPage("act?do=metadata&id=" + order.id())).contains(note + "</textarea>");
+    assertThat(shop.page("act?do=metadata&id=" + order.id())).contains(note + "</textarea>");
   }
 
   @Test

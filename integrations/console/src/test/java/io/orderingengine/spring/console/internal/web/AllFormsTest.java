@@ -65,7 +65,7 @@ final class AllFormsTest extends MoneyFormFixture {
         Stream.concat(input.stream().skip(1), Stream.of("note", "asked by phone"))
             .toArray(String[]::new);
     List<Object> before = rows();
-    String page = shop.loadedPage("act?do=" + form.action() + "&" + input.get(0));
+    String page = shop.page("act?do=" + form.action() + "&" + input.get(0));
     assertThat(rows()).as("the rows after the dry runs").isEqualTo(before);
     fails = method -> !rows().equals(before);
 

@@ -15,6 +15,7 @@ import io.orderingengine.payment.PendingRefund;
 import io.orderingengine.spi.Changes;
 import io.orderingengine.spi.Table;
 import io.orderingengine.spi.UserRow;
+import io.orderingengine.spring.console.fixture.Browser;
 import io.orderingengine.spring.console.fixture.ConsoleFixture;
 import io.orderingengine.spring.console.fixture.OutageSimulatingStore;
 import io.orderingengine.spring.console.fixture.Waits;
@@ -31,12 +32,12 @@ import io.orderingengine.value.PageRequest;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 
@@ -57,24 +58,25 @@ class ConsoleRoutesTest {
           .listener(recent)
           .build();
 
-  private final MockMvc web =
-      MockMvcBuilders.routerFunctions(
-              new ConsoleRoutes(
-                      engine,
-                      recent,
-                      new AccessPolicy("ADMIN", "ADMIN"),
-                      new NightlyAudit(
-                          new AuditRunner(engine, Clock.systemUTC()),
+  private final Browser browser =
+      new Browser(
+          MockMvcBuilders.routerFunctions(
+                  new ConsoleRoutes(
+                          engine,
+                          recent,
+                          new AccessPolicy("ADMIN", "ADMIN"),
+                          new NightlyAudit(
+                              new AuditRunner(engine, Clock.systemUTC()),
+                              Clock.systemUTC(),
+                              ZoneOffset.UTC,
+                              null),
+                          new MoneyFormat(null),
                           Clock.systemUTC(),
                           ZoneOffset.UTC,
-                          null),
-                      new MoneyFormat(null),
-                      Clock.systemUTC(),
-                      ZoneOffset.UTC,
-                      ActionRules.DEFAULT)
-                  .routes())
-          .defaultRequest(get("/").principal(() -> "staff").with(ConsoleRoutesTest::asAdmin))
-          .build();
+                          ActionRules.DEFAULT)
+                      .routes())
+              .defaultRequest(get("/").principal(() -> "staff").with(ConsoleRoutesTest::asAdmin))
+              .build());
 
   private final User user =
       engine
@@ -94,10 +96,8 @@ class ConsoleRoutesTest {
     return engine.orders().checkout(Checkout.by(user.id()).item(mug.id(), 1)).orElseThrow();
   }
 
-  private MockHttpServletResponse send(MockHttpServletRequestBuilder request) throws Exception {
-    MockHttpServletResponse response = web.perform(request).andReturn().getResponse();
-    response.setCharacterEncoding("UTF-8");
-    return response;
+  private MockHttpServletResponse send(MockHttpServletRequestBuilder request) {
+    return browser.send(request);
   }
 
   private String page(String path) throws Exception {
@@ -265,8 +265,11 @@ class ConsoleRoutesTest {
   @Tag("everything")
   void databaseOutageIsShownOnPages() throws Exception {
     store.isDown = true;
-    assertThat(page("/find?q=1")).contains("The database has not responded");
-    assertThat(page("")).contains("The database has not responded");
+    for (String path : List.of("/ordering-engine/find?q=1", "/ordering-engine")) {
+      MockHttpServletResponse response = browser.sendOnce(get(path));
+      assertThat(response.getStatus()).isEqualTo(200);
+      assertThat(response.getContentAsString()).contains("The database has not responded");
+    }
   }
 
   @Test

@@ -91,7 +91,7 @@ class CustomerSearchPageTest {
           .orElseThrow();
     }
 
-    assertThat(ConsoleFixture.textOf(shop.loadedPage("find?q=Ann@example.org")))
+    assertThat(ConsoleFixture.textOf(shop.page("find?q=Ann@example.org")))
         .contains("|ann@example.org|")
         .doesNotContain("joann");
   }

@@ -29,7 +29,7 @@ final class FindingThingsTest {
   private final Checkout cart = Checkout.by(ada).item(sizes.get(1), 1);
 
   private String follow(String page, String link) {
-    return shop.loadedPage(linkOf(page, link));
+    return shop.page(linkOf(page, link));
   }
 
   @Test
@@ -38,7 +38,7 @@ final class FindingThingsTest {
         .forEach(price -> orders.checkout(Checkout.by(ada).item(shop.mug(price), 1)).orElseThrow());
     orders.checkout(cart.item(sizes.get(0), 2)).orElseThrow();
 
-    String first = follow(shop.loadedPage("reports"), "All products");
+    String first = follow(shop.page("reports"), "All products");
 
     assertThat(textOf(first)).contains("|Mug|7|", "|Other products|21|", "|All|4,240|");
     assertThat(textOf(follow(first, "More")))
@@ -58,7 +58,7 @@ final class FindingThingsTest {
     orders.grantRefund(id, NewRefund.empty().remainingFee(), "fee").orElseThrow();
     orders.refundGoodwill(id, Money.of(7)).orElseThrow();
 
-    assertThat(textOf(shop.loadedPage("reports"))).containsOnlyOnce("Not allocated");
+    assertThat(textOf(shop.page("reports"))).containsOnlyOnce("Not allocated");
   }
 
   @Test
@@ -74,7 +74,7 @@ final class FindingThingsTest {
               .id());
     }
 
-    String found = textOf(shop.loadedPage("find?q=grace@example.org"));
+    String found = textOf(shop.page("find?q=grace@example.org"));
 
     assertThat(found).doesNotContain("guest:");
     assertThat(ids)
@@ -92,9 +92,9 @@ final class FindingThingsTest {
       orders.ship(id).orElseThrow();
     }
 
-    String list = shop.loadedPage("open-invoices");
+    String list = shop.page("open-invoices");
 
-    assertThat(shop.overview()).contains("href=\"open-invoices\"");
+    assertThat(shop.page("")).contains("href=\"open-invoices\"");
     assertThat(textOf(list)).contains("Open invoices: 60. Total due: 600");
     assertThat(ExportedTable.of(shop, linkOf(list, "Export CSV")).column("Amount due"))
         .hasSize(60)
@@ -105,8 +105,7 @@ final class FindingThingsTest {
   void skuOpensOnlyItsOwnOption() {
     shop.engine.catalog().changeOptionExternalId(sizes.get(1), "SHIRT-M").orElseThrow();
 
-    assertThat(linkOf(shop.loadedPage("find?q=SHIRT-M"), "Change stock"))
-        .endsWith("id=" + sizes.get(1));
+    assertThat(linkOf(shop.page("find?q=SHIRT-M"), "Change stock")).endsWith("id=" + sizes.get(1));
   }
 
   @Test
@@ -114,7 +113,7 @@ final class FindingThingsTest {
     shop.engine.catalog().setStockLevel(sizes.get(1), 0, 5, null).orElseThrow();
     orders.acceptUnpaid(orders.place(cart).orElseThrow().id()).orElseThrow();
 
-    assertThat(textOf(shop.loadedPage(EntityType.CUSTOMER.url(ada.value()))))
+    assertThat(textOf(shop.page(EntityType.CUSTOMER.url(ada.value()))))
         .contains("Amounts due", "Waiting for stock")
         .doesNotContain("To ship");
   }
@@ -124,8 +123,8 @@ final class FindingThingsTest {
     OrderId held = orders.place(cart.hold("review")).orElseThrow().id();
     OrderId other = orders.place(cart).orElseThrow().id();
 
-    assertThat(shop.overview()).contains("orders?state=ON_HOLD");
-    assertThat(textOf(shop.loadedPage("orders?state=ON_HOLD")))
+    assertThat(shop.page("")).contains("orders?state=ON_HOLD");
+    assertThat(textOf(shop.page("orders?state=ON_HOLD")))
         .contains("|" + held + "|")
         .doesNotContain("|" + other + "|");
   }
