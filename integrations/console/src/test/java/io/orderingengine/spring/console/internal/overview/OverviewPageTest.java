@@ -247,7 +247,7 @@ final class OverviewPageTest {
   void activityChartsRemainAvailableDuringDatabaseOutage() throws Exception {
     console.engine.orders().checkout(cart("M", 1)).orElseThrow();
     console.advanceTime(RecentActivity.INTERVAL);
-    store.isDown = true;
+    store.stopResponding();
     assertThat(console.page("engine"))
         .contains("<figcaption>Orders per minute</figcaption><b>1</b>");
     for (String page : new String[] {"", "events", "repayments", "audit", "find?q=1"}) {
@@ -255,6 +255,7 @@ final class OverviewPageTest {
           .as(page)
           .contains("The database has not responded for ");
     }
+    store.resume();
   }
 
   @Test

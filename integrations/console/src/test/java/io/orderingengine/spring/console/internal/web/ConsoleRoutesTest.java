@@ -264,12 +264,13 @@ class ConsoleRoutesTest {
   @Test
   @Tag("everything")
   void databaseOutageIsShownOnPages() throws Exception {
-    store.isDown = true;
+    store.stopResponding();
     for (String path : List.of("/ordering-engine/find?q=1", "/ordering-engine")) {
       MockHttpServletResponse response = browser.sendOnce(get(path));
       assertThat(response.getStatus()).isEqualTo(200);
       assertThat(response.getContentAsString()).contains("The database has not responded");
     }
+    store.resume();
   }
 
   @Test
