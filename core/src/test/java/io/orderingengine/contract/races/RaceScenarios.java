@@ -36,6 +36,7 @@ import io.orderingengine.user.UserId;
 import io.orderingengine.value.Money;
 import io.orderingengine.value.Outcome;
 import io.orderingengine.value.PageRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -74,6 +75,7 @@ public final class RaceScenarios implements AutoCloseable {
   static final String NAMES_IN_ORDER = "item names, from oldest to newest";
 
   private static final int CALLERS = 64;
+  private static final Duration DEFAULT_COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * The maximum number of times that one caller uses its coupon while waiting for the campaign to
@@ -516,15 +518,17 @@ public final class RaceScenarios implements AutoCloseable {
 
   /**
    * Repeats a checkout whose option sold out while it waited for locks. On a busy machine, that
-   * wait can outlast the command timeout, after which the engine does not decide again. A deadlock
-   * is no failed guard, so it still fails the race.
+   * wait can outlast the command timeout, after which the engine does not decide again.
    */
   private Outcome<Order> checkoutDespiteLateSellOut(Checkout cart) {
+    long start = System.nanoTime();
     try {
       return engine.orders().checkout(cart);
     } catch (StoreGuardException conflict) {
-      if (conflict.getSuppressed().length > 0) {
-        throw conflict; // the engine had time for several attempts
+      boolean isLate = System.nanoTime() - start >= DEFAULT_COMMAND_TIMEOUT.toNanos();
+      boolean isFirstAttempt = conflict.getSuppressed().length == 0;
+      if (!isLate || !isFirstAttempt) {
+        throw conflict;
       }
       return engine.orders().checkout(cart);
     }
