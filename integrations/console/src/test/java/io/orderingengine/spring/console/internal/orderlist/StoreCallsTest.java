@@ -14,8 +14,8 @@ import io.orderingengine.spi.ProductRows;
 import io.orderingengine.spi.ProductSearchRows;
 import io.orderingengine.spi.StoreQueries;
 import io.orderingengine.spring.console.fixture.ConsoleFixture;
+import io.orderingengine.spring.console.fixture.Waits;
 import java.lang.reflect.Proxy;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -109,12 +109,22 @@ final class StoreCallsTest {
       orders
           .exchange(id, ReturnedItem.toStock(sizes.get(0), 1), sizes.get(1), "k" + i)
           .orElseThrow();
-      snapshotsByThread.clear();
-      assertThat(shop.page(list)).contains("1 × Shirt, M").doesNotContain("Shirt, S");
-      // A page that times out is loaded again, and each load reads on its own thread.
-      snapshots.add(Collections.max(snapshotsByThread.values()));
+      snapshots.add(snapshotsOfOneLoad(list));
     }
 
-    assertThat(snapshots).hasSize(1);
+    assertThat(snapshots).hasSize(1).doesNotContain(0);
+  }
+
+  /** Repeats the count if a second thread has read, as it does after a page's timeout. */
+  private int snapshotsOfOneLoad(String list) {
+    return Waits.await("one thread reads the whole list")
+        .until(
+            () -> {
+              snapshotsByThread.clear();
+              assertThat(shop.page(list)).contains("1 × Shirt, M").doesNotContain("Shirt, S");
+              return List.copyOf(snapshotsByThread.values());
+            },
+            counts -> counts.size() == 1)
+        .get(0);
   }
 }
